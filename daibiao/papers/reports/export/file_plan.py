@@ -26,7 +26,7 @@ _INDENT = " \u3000\xa0\r"
 
 
 class CannotCarry(Refused):
-    """The text has been changed in a way that the file cannot follow."""
+    """The edited text cannot be written back into the original Word or Excel file."""
 
     def __init__(self, what: str) -> None:
         super().__init__(f"{what}，放不回原来的文件，只能按公文版式重新排版。")
@@ -34,7 +34,7 @@ class CannotCarry(Refused):
 
 @dataclass(frozen=True)
 class _List:
-    """The spare `lines` of a file, and the `paragraphs` of the draft that take their place."""
+    """A file's empty list rows (`lines`), and the draft's `paragraphs` that replace them."""
 
     lines: range
     paragraphs: range
@@ -42,7 +42,7 @@ class _List:
 
 @dataclass(frozen=True)
 class _FileLine:
-    """A line of the tidied file at `start`, which ends in the line `number` of the file itself."""
+    """A line of the file's normalised text, at offset `start`; `number` is its original line."""
 
     number: int
     start: int
@@ -50,7 +50,7 @@ class _FileLine:
 
 
 def _runs_of_spare_rows(lines: Sequence[str]) -> Iterator[range]:
-    """Yield the lines of each run. A row with only a label begins the empty ones below it."""
+    """Yield the line numbers of each run of empty table rows, with a label-only row above it."""
     rows = [line.split("\t") for line in lines]
     is_spare = [bool(row[1:]) and is_spare_row(row) for row in rows]
     for spare, group in groupby(range(len(lines)), key=is_spare.__getitem__):
@@ -66,9 +66,9 @@ def _has_only_label(cells: Sequence[str]) -> bool:
 
 
 class FilePlan:
-    """The changes for a file with this `text`. Making them raises CannotCarry.
+    """The edits that turn a Word or Excel file's `text` into the draft's. Raises CannotCarry.
 
-    What was only tidied on reading, such as indents and the width of a comma, is not changed.
+    What was only normalised on reading, such as indents and the width of a comma, is not changed.
     Only a Word file `can_move` a paragraph; a workbook writes it anew.
     """
 
@@ -90,7 +90,7 @@ class FilePlan:
         self._moved = dict(self._find_moves()) if can_move else {}
 
     def _find_lists(self) -> Iterator[_List]:
-        """Yield each run of spare rows, unless the draft has only typed into them."""
+        """Yield each run of empty rows that the draft fills with records or has resized."""
         lines, draft, done = self._lines, self._draft, 0
         for run in _runs_of_spare_rows(lines):
             above = [line.split("\t") for line in reversed(lines[: run.start])]
@@ -109,7 +109,7 @@ class FilePlan:
                     yield _List(run, rows)
 
     def _without_printed_rows(self, rows: range, below: int) -> range:
-        """Return a list's paragraphs without those that the form has below its spare rows."""
+        """Return a list's paragraph indexes, cut off at the form's fixed rows below the list."""
         printed = takewhile(lambda line: "\t" in line, self._lines[below:])
         labels = {bare_words(line.partition("\t")[0]) for line in printed} - {""}
 
@@ -135,12 +135,12 @@ class FilePlan:
                     yield _FileLine(number, start + indent, line.strip(_INDENT))
 
     def _is_unlisted_example(self, line: str) -> bool:
-        """A list's draft lacks the row that shows how to fill it, and the file keeps that row."""
+        """Whether the line is a form's sample row, which the draft omits and the file keeps."""
         cells = line.split("\t")
         return len(cells) > 1 and is_example_row(cells) and find_header(self._draft, line) is None
 
     def _own_paragraphs(self) -> list[int]:
-        """Return the paragraphs with words that belong to no list."""
+        """Return the indexes of the draft's paragraphs that have text and are in no list."""
         listed = {index for one in self._lists for index in one.paragraphs}
         return [
             index
@@ -149,7 +149,7 @@ class FilePlan:
         ]
 
     def _find_moves(self) -> Iterator[tuple[int, _FileLine]]:
-        """Yield each new paragraph that is one of those that are gone, and take that from them."""
+        """Yield (new paragraph's index, deleted line) for each move, and unlist that deletion."""
         for index in self._new:
             words = self._draft.paragraphs[index].text
             for line in self._gone:
@@ -171,7 +171,7 @@ class FilePlan:
         return sorted(changes, key=lambda one: one.start)
 
     def _changes_in_line(self, line: _FileLine, index: int) -> Iterator[Replacement]:
-        """Each cell is compared with its own, so that no value ever moves to a neighbour."""
+        """Yield a line's replacements cell by cell, so that no value moves to a neighbour."""
         old_cells, new_cells = line.text.split("\t"), self._draft.paragraphs[index].text.split("\t")
         old_at, new_at = line.start, self._draft.starts[index]
         line_start = self._starts[line.number]
@@ -204,7 +204,7 @@ class FilePlan:
         return any(start < last and first < end for first, last in self._highlighted)
 
     def list_rows(self) -> list[ListRows]:
-        """Return the rows of each list that has any."""
+        """Return the cells to write into each of the file's lists that is not empty."""
         return [self._rows_of(one) for one in self._lists if self._has_words(one.paragraphs)]
 
     def _rows_of(self, listed: _List) -> ListRows:
@@ -222,7 +222,7 @@ class FilePlan:
         return ListRows(self._text.index(BLANK, self._starts[listed.lines.start]), cells, marked)
 
     def added_lines(self) -> list[AddedLine]:
-        """Return the paragraphs and rows that the file lacks at their place, in their order."""
+        """Return the paragraphs and rows to insert into the file or move in it, in order."""
         numbers = {index: line.number for index, line in self._origins.items()}
         numbers |= {index: one.lines[-1] for one in self._lists for index in one.paragraphs}
         added, after, pictures, new = [], -1, 0, {*self._new}
@@ -251,7 +251,10 @@ class FilePlan:
         return AddedLine(after, model, paragraph.text, spans, pictures)
 
     def _model_for(self, index: int, in_file: Sequence[int]) -> int:
-        """Return the nearest paragraph of the same kind; for a row, one of its own table."""
+        """Return the index of the paragraph whose formatting a new one copies. Raises CannotCarry.
+
+        That is the nearest of the same kind; for a row, one of its own table.
+        """
         paragraphs = self._draft.paragraphs
         is_row = "\t" in paragraphs[index].text
 

@@ -14,7 +14,7 @@ from daibiao.text.documents.reader_xlsx import formula_results, workbook_lines
 
 
 class FormulaCell(NamedTuple):
-    """The `result` that the exported file has in an empty cell of a draft's row."""
+    """The `result` of an Excel formula, for a cell that is empty in the draft."""
 
     paragraph: int
     column: int
@@ -22,7 +22,7 @@ class FormulaCell(NamedTuple):
 
 
 def formula_cells(report: Report, draft: Draft) -> list[FormulaCell]:
-    """Return them for the file as it would be exported now; none if it cannot be."""
+    """Return the formula results that the report's Excel file would have now; [] if it has none."""
     with suppress(Refused):
         if own_ending(report) == "xlsx" and (filled := filled_file(report, draft)):
             lines = workbook_lines(filled)
@@ -39,7 +39,7 @@ def formula_cells(report: Report, draft: Draft) -> list[FormulaCell]:
 def _paragraphs_of_lines(
     lines: Sequence[Sequence[str]], rows: Sequence[Sequence[str]]
 ) -> dict[int, int]:
-    """Return the paragraph of each line, by their first words; a day may be shown another way."""
+    """Map workbook line numbers to paragraph indexes, aligned by each row's first filled cell."""
     keys = [[next(filter(None, map(bare_words, one)), "") for one in own] for own in (lines, rows)]
     worded = [[at for at, key in enumerate(own) if key] for own in keys]
     in_file, in_draft = ([key for key in own if key] for own in keys)

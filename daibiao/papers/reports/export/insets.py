@@ -101,7 +101,7 @@ def mark_picture_captions(blocks: Sequence[Block]) -> Iterator[Block]:
 
 
 def mark_table_captions(blocks: Sequence[Block]) -> Iterator[Block]:
-    """The blocks with titles right over tables as captions: 2024年代表建议办理情况表."""
+    """Yield the blocks, turning a title just above a table into a caption: ……情况表."""
     for block, below in zip(blocks, [*blocks[1:], None], strict=False):
         is_over = below is not None and below.kind is Kind.TABLE and block.kind is Kind.BODY
         is_caption = is_over and may_be_caption(block.text) and _OVER_A_TABLE.search(block.text)

@@ -62,7 +62,7 @@ def _mask_chips(paragraph: Paragraph) -> Iterator[TextEdit]:
 
 
 def _tells_something(chip: Chip) -> bool:
-    """The cells of a list, such as a birth month and a post, tell whose row it is."""
+    """Whether a chip must be masked: a number, a person, or a list cell that may identify one."""
     return chip.is_quantity or names_person(chip.code) or is_list_code(chip.code)
 
 

@@ -37,10 +37,10 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
 @lru_cache(maxsize=1)
 def _prepare(package: bytes) -> tuple[UploadedReport, bool]:
-    """Return the file as it is read, and whether it is already without its hidden content.
+    """Return the parsed file, and whether its hidden content is already removed.
 
-    A Word file is cleaned while it is small, and once for all its copies, if it then reads the
-    same. A workbook is cleaned last, since a replaced cell leaves its words behind.
+    A Word file is cleaned before filling, while small and once for all copies, if it then reads the
+    same. A workbook is cleaned last, since a replaced cell leaves its old text behind.
     """
     given = read_template(package)
     if is_workbook(package):
@@ -55,7 +55,7 @@ def hidden_content_notice(package: bytes) -> str:
 
 
 def with_hidden_words(package: bytes, text: str, hidden: str) -> bytes:
-    """Return the file with the masks of `hidden`, which is its `text` at the same length.
+    """Return the file with its `text` replaced by the masked, equally long `hidden`.
 
     Raises NotFillable, UnreadableDocument.
     """

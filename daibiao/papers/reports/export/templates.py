@@ -53,7 +53,7 @@ def save_town_template(
 def save_county_template(
     *, county: County, name: str, past: UploadedReport, by: Author
 ) -> Template:
-    """Every township of the county may begin a report from it; one of the same name is replaced.
+    """Store a template for all of a county's townships, replacing one of the same name.
 
     Raises ValidationError, NotAllowed, NamesResidents; then nothing is written.
     """
@@ -78,9 +78,9 @@ def save_county_template(
 
 
 def mask_for_all_towns(package: bytes, towns: Collection[int]) -> Callable[[str], str]:
-    """Return the mask of a file that every town gets.
+    """Return a function that masks residents in a file shared with every town.
 
-    Where no part of it names a resident, a telephone is the county's own.
+    Mobile numbers are masked only if the file names a resident; otherwise they are the county's.
     """
     reader, words = Reader(OUTSIDER, towns), words_of_package(package) or ""
     phones = {NumberKind.MOBILE} if reader.hide_people(words) != words else set()
@@ -90,9 +90,10 @@ def mask_for_all_towns(package: bytes, towns: Collection[int]) -> Callable[[str]
 def without_residents(
     name: str, past: UploadedReport, towns: Collection[int]
 ) -> tuple[str, UploadedReport]:
-    """Write 某 for residents and X in mobile numbers; every reader may start from a template.
+    """Return a template's name and upload with 某 for residents and X in mobile numbers.
 
-    The text keeps its length, so its pictures and notes keep their places.
+    Any user may read a template. The text keeps its length, so pictures and notes keep their
+    offsets.
     """
     anonymize = partial(_anonymize, Reader(OUTSIDER, towns), {NumberKind.MOBILE})
     return anonymize(name), replace(past, text=anonymize(past.text))
@@ -120,7 +121,7 @@ def set_template_deleted(*, template: Template, is_deleted: bool, by: Author) ->
 
 
 def words_to_fill(template: Template) -> tuple[str, SourceStructure]:
-    """Return a template's text and structure. Its Word file has the words without masks."""
+    """Return a template's text and structure, from its Word file (unmasked) if it has one."""
     with suppress(Refused):
         if package := read_word_file(template):
             upload = read_template(package)

@@ -48,10 +48,10 @@ def paper_of(
     dress: ReportLetterhead | None = None,
     pictures: Mapping[str, Picture] = NO_PICTURES,
 ) -> Paper:
-    """Build the paper.
+    """Lay out a draft as an official document, ready to be written to a file.
 
-    `blanks` are unfilled or unconfirmed ranges, highlighted like the marks. A 版头 or 版记 in
-    `dress` replaces the one in the text.
+    `blanks` are unfilled or unconfirmed ranges, highlighted like the review marks. A 版头 or 版记
+    in `dress` replaces the one in the text.
     """
     blanks = sorted([*blanks, *(match.span() for match in MARKS.finditer(draft.text))])
     lines = [
@@ -109,7 +109,7 @@ def _blocks(pairs: Iterable[Pair]) -> Iterator[Block]:
 
 
 def _table(rows: Sequence[tuple[Line, ...]]) -> Block:
-    """Pictures are fitted to columns of one width."""
+    """Return a table block with pictures fitted to equal columns, or else widths by content."""
     block = Block(Kind.TABLE, rows=fit_pictures(rows))
     has_pictures = any(run.picture for row in rows for cell in row for run in cell)
     return block if has_pictures else replace(block, widths=column_shares(grid_of(block)))

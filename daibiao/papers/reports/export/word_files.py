@@ -45,9 +45,9 @@ class NamesResidents(Refused):
 def store_upload(
     upload: UploadedReport, shown_text: str, hide: Callable[[str], str] | None = None
 ) -> Attachment | None:
-    """Store an uploaded .docx or .xlsx with the masks of `shown_text` and of identity numbers.
+    """Store an uploaded .docx or .xlsx, masked like `shown_text` and without identity numbers.
 
-    A file for other offices is cleared by `hide` in all its parts. Any other kind of file gives
+    For a file shared with other offices, `hide` masks all its parts. Any other kind of file gives
     None, and so does one with macros. Raises NamesResidents if `hide` cannot reach all words.
     """
     if upload.is_word_file:
@@ -82,24 +82,24 @@ def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
 
 
 def store_word_file(content: bytes) -> Attachment:
-    """Raises FileRejected."""
+    """Store a Word or Excel file under a neutral name. Raises FileRejected."""
     return store_file(IncomingFile(FILE_NAME, content))
 
 
 def word_file_of(row: Model) -> Attachment | None:
-    """Return the row's own file, in Word or Excel."""
+    """Return the Word or Excel file attached to a report, template or edition, or None."""
     kinds = {FileKind.WORD, FileKind.SHEET}
     return next((file for file in files_of(row) if file.kind in kinds), None)
 
 
 def own_ending(row: Model) -> str:
-    """Return the ending of the row's own file; docx if it has none."""
+    """Return "xlsx" if the row's attached file is a workbook, else "docx"."""
     file = word_file_of(row)
     return "xlsx" if file and file.kind == FileKind.SHEET else "docx"
 
 
 def read_word_file(row: Model) -> bytes | None:
-    """Return the row's file, if it has one. Raises CannotCarry if its bytes are lost."""
+    """Return the bytes of the row's Word or Excel file, or None. Raises CannotCarry if lost."""
     file = word_file_of(row)
     try:
         return content_of(file) if file else None
@@ -108,7 +108,7 @@ def read_word_file(row: Model) -> bytes | None:
 
 
 def column_widths_of(report: Report) -> list[list[float]]:
-    """Return the widths of the tables in the report's own file; none if it cannot be read."""
+    """Return the column widths of each table in the report's original file; [] if unreadable."""
     file = word_file_of(report)
     with suppress(FileNotFoundError, UnreadableDocument):
         return _widths.get(file.digest, lambda: table_widths(content_of(file))) if file else []
@@ -116,7 +116,7 @@ def column_widths_of(report: Report) -> list[list[float]]:
 
 
 def has_formulas(report: Report) -> bool:
-    """Return whether the report's own file is a workbook with a formula."""
+    """Return whether the report was started from a workbook that has a formula."""
     file = word_file_of(report)
     with suppress(FileNotFoundError, UnreadableFile):
         if file and file.kind == FileKind.SHEET:
@@ -127,13 +127,13 @@ def has_formulas(report: Report) -> bool:
 
 
 def filled_file(report: Report, draft: Draft, highlighted: Spans = ()) -> bytes | None:
-    """Return the report's own file with this text; None if it has none. Raises CannotCarry."""
+    """Return the report's original file with this text in it, or None. Raises CannotCarry."""
     package = file_to_fill(report)
     return fill_own_file(package, draft, highlighted) if package else None
 
 
 def file_to_fill(report: Report) -> bytes | None:
-    """Return the report's own file as it was given; None if it has none. Raises CannotCarry."""
+    """Return the Word or Excel file that the report began from, or None. Raises CannotCarry."""
     package = read_word_file(report)
     if package and any(report.dress.values()):
         raise CannotCarry("这份报告另设了版头或版记")
@@ -141,7 +141,7 @@ def file_to_fill(report: Report) -> bytes | None:
 
 
 def layout_notice(report: Report, draft: Draft) -> str:
-    """Return why the report's own file cannot carry this text; nothing if it can, or has none."""
+    """Return why this text cannot be written into the report's original file; else ""."""
     try:
         filled_file(report, draft)
     except CannotCarry as error:
