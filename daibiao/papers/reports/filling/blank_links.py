@@ -42,7 +42,7 @@ class BlankLinker:
         self.template, self.columns, self.scope = template, columns, columns.scope
 
     def owner_of(self, blank: TemplateBlank) -> Owner | None:
-        """Return whom its row or its column names, or else the subject of a card or a sentence."""
+        """Return whom a blank is about: whom its row or column names, else the paper's subject."""
         cell = self.template.cells.get(blank)
         if cell is None:
             return self.scope.subject
@@ -64,7 +64,7 @@ class BlankLinker:
         return [(FIGURE + one.code, f"{one.name}（{one.unit}）") for one in figures]
 
     def offered_columns(self, blank: TemplateBlank) -> Iterator[tuple[str, str, str]]:
-        """Yield the link, label and value of each column whose noun follows the blank: XXX村."""
+        """Yield (link, label, value) for each record column named right after the blank: XXX村."""
         owner = self.owner_of(blank)
         for link, label in self.column_choices(owner):
             if isinstance(owner, Subject) and self._widened(blank, link) != blank:
@@ -72,7 +72,7 @@ class BlankLinker:
                 yield from [(link, label, value.text)] if value else ()
 
     def fillings(self, links: Mapping[str, str]) -> list[BlankFilling]:
-        """Return what the links, by the spans of their blanks, write. Raises LinkGone."""
+        """Return the edits that fill blanks from `links`, keyed by blank span. Raises LinkGone."""
         blanks = {blank.span: blank for blank in self.template.blanks}
         if not blanks.keys() >= links.keys():
             raise LinkGone
@@ -82,7 +82,7 @@ class BlankLinker:
         ]
 
     def _widened(self, blank: TemplateBlank, link: str) -> TemplateBlank:
-        """Take in the noun that the column's value brings along: 河湾村 fills all of XXX村."""
+        """Return the blank extended over a noun that its value includes: 河湾村 fills XXX村."""
         noun = _NOUNS.get(link)
         match = noun.match(self.template.paper.text, blank.end) if noun and not blank.chip else None
         if match is None:
@@ -96,7 +96,7 @@ class BlankLinker:
     def _linked(
         self, linked: Mapping[TemplateBlank, str]
     ) -> Iterator[tuple[TemplateBlank, Sequence[Piece]]]:
-        """Yield the new words of each blank; without a value it is empty again."""
+        """Yield each linked blank with its new pieces; without a value, its original blank mark."""
         codes = {
             blank: code_for(self.owner_of(blank), link.removeprefix(FIGURE))
             for blank, link in linked.items()
@@ -127,7 +127,7 @@ class BlankLinker:
     def places(
         self, places: Iterable[TemplatePlace], links: Mapping[str, str]
     ) -> set[TemplatePlace]:
-        """Return the report's places with the chosen links. A chip holds a figure's itself."""
+        """Return the template spans updated with `links`; a figure's link is left to its chip."""
         kept = set(places)
         for given in (one for one in self.template.blanks if one.span in links):
             link = links[given.span]

@@ -32,7 +32,7 @@ KEPT = "已看过，是本单位这段时间的事"
 
 @dataclass(frozen=True)
 class BorrowedRow:
-    """The undecided words of the sentence that begins at `start`."""
+    """A sentence at `start` with open findings on words from another paper, and its fixes."""
 
     start: int
     remarks: tuple[DraftFinding, ...]
@@ -64,7 +64,7 @@ def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
 
 
 def take_alternative(*, report: Report, choice: str, by: Author) -> None:
-    """Write the alternative whose key is `choice`. Raises RowGone, NotAllowed, DraftConflict."""
+    """Apply fix `choice` to a copied sentence. Raises RowGone, NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     with snapshot():
         rows = borrowed_rows(report, table_of(report).review)
@@ -76,7 +76,7 @@ def take_alternative(*, report: Report, choice: str, by: Author) -> None:
 
 
 def keep_words(*, report: Report, identities: Collection[str], by: Author) -> None:
-    """Keep these words wherever they stand, and take last year's mark off their sentences.
+    """Dismiss these findings on copied words, and remove their sentences' "last year's" marks.
 
     Raises RowGone, NotAllowed, DraftConflict.
     """
@@ -99,7 +99,7 @@ def keep_words(*, report: Report, identities: Collection[str], by: Author) -> No
 
 @transaction.atomic
 def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
-    """Store whether a report's template is another office's, with both. Raises NotAllowed."""
+    """Store on a report and its template whether another office wrote that. Raises NotAllowed."""
     source = PaperSource.load(report.source)
     templates = Template.with_deleted.filter(township=report.township_id or 0)
     template = next((one for one in templates if digest_of(one.text) == source.template), None)

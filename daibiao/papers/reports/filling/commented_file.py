@@ -16,7 +16,7 @@ from daibiao.text.documents.word_comments import Annotation, NotCommentable, add
 
 
 def commented_file(report: Report) -> bytes:
-    """Return the report's own Word file, or else a new one, with a comment at each open place."""
+    """Return the report as a Word file, its original if possible, with each to-do as a comment."""
     table = table_of(report)
     draft, annotations = table.review.draft, [*_annotations(table)]
     with suppress(Refused, NotCommentable):
@@ -27,7 +27,7 @@ def commented_file(report: Report) -> bytes:
 
 
 def _annotations(table: StoredTable) -> Iterator[Annotation]:
-    """The chairperson's remarks are never exported."""
+    """Yield Word comments on the to-dos and unchecked values; never the chairperson's."""
     for item in (one for one in table.todos if one.kind is not TodoKind.COMMENT):
         start, end = item.spans[0] if item.spans else (item.start, item.start + 1)
         level = {TodoKind.ERROR: "不符", TodoKind.BLANK: "待填"}.get(item.kind, "请看一看")

@@ -36,7 +36,7 @@ MAX_LINKED_CELLS = 200
 
 @dataclass(frozen=True)
 class LinkedColumn:
-    """A list's column, with the county's own `link` and the name of what its heading settles."""
+    """A list column with the county's chosen `link`; `settled` names what its heading implies."""
 
     key: str
     heading: str
@@ -47,7 +47,7 @@ class LinkedColumn:
 
 @dataclass(frozen=True)
 class LinkedCell:
-    """A cell for a number, with the `code` that the county gave it and what its headings settle."""
+    """A number cell with the county's chosen figure `code`; `settled` names its headings' one."""
 
     key: CellKey
     name: str
@@ -99,7 +99,7 @@ class CountyTemplate:
 
     @transaction.atomic
     def store(self, columns: Mapping[str, str], cells: Mapping[CellKey, str]) -> None:
-        """Store links by their keys; an empty one leaves it to the heading.
+        """Store the county's links for columns and cells; an empty one lets the heading decide.
 
         Raises NotAllowed, ChoiceGone.
         """

@@ -39,7 +39,7 @@ def purpose_of(text: str, year: int, town: str) -> FilePurpose:
 
 
 def unnamed_subject_kind(text: str) -> SubjectKind | None:
-    """Return the kind of subject whose name a template leaves open, as 述职人：XXX does.
+    """Return whose name a template leaves blank (deputy, group or home), or None: 述职人：XXX.
 
     A group or a home counts only in the title, since the town's papers name them too.
     """

@@ -12,7 +12,7 @@ Spans = list[tuple[int, int]]
 def with_offers(
     draft: Draft, rows: Iterable[ValueRow], *, as_plain_numbers: bool = False
 ) -> tuple[Draft, Spans]:
-    """Return the draft with 【12？】 for each blank that has a highlighted offer, and where.
+    """Return the draft with each blank's likely value written as 【12？】, and those spans.
 
     Such a mark is a blank again when the file comes back; a plain number is not.
     """

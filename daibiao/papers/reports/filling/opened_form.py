@@ -39,9 +39,10 @@ CellLink = tuple[str, str]  # a figure, and the 万 that divides it
 
 @dataclass(frozen=True)
 class OpenedForm:
-    """`text` and `structure` lack the rows of the `lists`. `chosen` are remembered links of cells.
+    """A template ready to fill: its `lists`, and its `text` and `structure` without their rows.
 
-    `key` is the same for each issue of a form, whatever its period; "" for a text without one.
+    `chosen` are the figures remembered for its cells. `key` is the same for each issue of a form,
+    whatever its period; "" for a text that is no form.
     """
 
     text: str
@@ -61,7 +62,10 @@ class OpenedForm:
 
 
 def open_form(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> OpenedForm:
-    """Read a template's lists. The town's last paper on this form, or else its county, links it."""
+    """Parse a template's lists and cells, reusing the links last chosen for the same form.
+
+    The town's last paper on the form takes precedence over its county's links.
+    """
     key, town = form_key(text), scope.town
     if not (key and town):
         return OpenedForm(text, structure)
@@ -94,7 +98,7 @@ def with_period_in_title(
 
 
 def _offered_if_empty(settings: ListSettings, scope: ReportScope) -> ListSettings:
-    """Return the settings of a list without records as unsettled; it may have been misread."""
+    """Return a list's settings as unconfirmed if it selects no record; it may be misread."""
     if settings.name_column is not None or not settings.is_settled:
         return settings
     rows = selected_rows(listed_registers()[settings.register_slug], settings.conditions, scope)
@@ -104,7 +108,7 @@ def _offered_if_empty(settings: ListSettings, scope: ReportScope) -> ListSetting
 def _as_known(
     own: ListSettings, known: Sequence[ListSettings], scope: ReportScope, by: Author
 ) -> ListSettings:
-    """Return the settings as they were chosen before, without a column that `by` may not see."""
+    """Return a list's settings with earlier choices applied, except columns hidden from `by`."""
     same = (one for one in known if one.headings == own.headings)
     earlier = next((one for one in same if one.name_column == own.name_column), None)
     if earlier is None:
@@ -128,7 +132,7 @@ def _as_known(
 
 
 def _links_in(earlier: Report, scope: ReportScope) -> dict[CellKey, CellLink]:
-    """Return the figure of each cell of a paper on a period and a subject like these."""
+    """Return each linked cell's figure in an earlier paper; {} if its scope is not comparable."""
     before = ReportScope.of_report(earlier)
     is_alike = period_of(earlier).is_about_as_long_as(scope.period)
     if not is_alike or before.register_slug != scope.register_slug:
@@ -150,7 +154,7 @@ def _moved(code: str, before: Subject | None, subject: Subject | None) -> str:
 def _chosen_cells(
     links: Mapping[CellKey, CellLink], text: str, scope: ReportScope
 ) -> Iterator[ChosenFigure]:
-    """Yield each blank cell that has a link, for the days that its headings name in this paper."""
+    """Yield the figure of each linked blank cell, limited to the time that its headings name."""
     blanks = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
     for key, cell in cells_by_key(text):
         if key not in links or cell.start not in blanks:

@@ -54,7 +54,7 @@ class PaperSubject:
 
 
 def subjects_of(town: Township) -> list[PaperSubject]:
-    """Return the town's sessions, homes, groups and deputies, former ones too."""
+    """Return all that a paper can be about: sessions, homes, groups, and deputies, past too."""
     homes = Home.objects.counted().filter(township=town)
     groups = Group.objects.counted().filter(township=town)
     subjects = [
@@ -134,27 +134,30 @@ def propose_subject(text: str, town: Township, period: Period) -> PaperSubject |
 
 
 def _names_on_cards(text: str) -> set[str]:
-    """Return the names that are typed over a form's cells, unless the form is a text's annex."""
+    """Return the names that head a text's one-person forms; none if they are only an annex."""
     named = [cell for cells in form_cells(text) for cell in cells if cell.card_name]
     is_annex = bool(named) and "。" in text[: named[0].start]
     return set() if is_annex else {cell.card_name or "" for cell in named}
 
 
 def _subject_called(name: str, town: Township, names: Names) -> PaperSubject | None:
-    """A home also goes by other names, such as 柳湾村联络站."""
+    """Return the one deputy, group or home with this name or alias (柳湾村联络站), or None."""
     called = {name, *(one.value for one in names.get(name, ()) if one.kind in {"home", "group"})}
     fitting = [one for one in subjects_of(town) if one.label in called]
     return fitting[0] if len(fitting) == 1 and not name.endswith(("村", "社区")) else None
 
 
 def _is_of_a_list(line: str) -> bool:
-    """A list's row names one of several; a card's has a label before the name: 姓名⇥马成栋."""
+    """Whether a line is a row of a list, unlike a label with its value: 姓名⇥马成栋."""
     first, is_row, _ = line.strip().partition("\t")
     return bool(is_row) and (first.isdecimal() or kind_of(first) is not CellKind.TEXT)
 
 
 def _names_in(text: str, kind: SubjectKind, names: Names) -> Iterator[str]:
-    """A village's name alone stands for its home only where the text speaks of a home."""
+    """Yield the names of this kind of subject in the text.
+
+    A village's name stands for its deputies' home only if the text has 之家 or 联络站.
+    """
     for word in words_of(text, 0, len(text), names):
         meant = names.get(word.meaning, ()) if word.role is Role.NAME else ()
         is_a_village = any(named.kind == "village" for named in meant)
@@ -163,9 +166,10 @@ def _names_in(text: str, kind: SubjectKind, names: Names) -> Iterator[str]:
 
 
 def propose_span(text: str, spans: Sequence[ReportSpan]) -> ReportSpan:
-    """Return the span that the paper names. `spans` are those on offer, the office's own first.
+    """Return the period that the paper's title or text names, or else the first of `spans`.
 
-    A paper on a term whose first day is not recorded gets the office's, and none of its counts.
+    That default is the office's own year. A paper on a term of office whose first day is not
+    recorded gets it too, and none of its counts.
     """
     office, text = spans[0], tidy_text(text).text
     year = office.period.book_year
@@ -191,5 +195,5 @@ def propose_span(text: str, spans: Sequence[ReportSpan]) -> ReportSpan:
 
 
 def term_to_review(terms: Sequence[ReportSpan], year: int) -> ReportSpan | None:
-    """Return the latest term that began before the year, or else the one that began in it."""
+    """Return the latest term of office that began before the year, or else the latest of all."""
     return next((one for one in terms if one.period.first.year < year), next(iter(terms), None))

@@ -72,11 +72,11 @@ class PaperForOne:
 
     @property
     def file_name(self) -> str:
-        """Without its ending."""
+        """The subject's label as a safe file name, without an extension."""
         return safe_file_name(self.subject.label)
 
     def open_words(self, hide: Callable[[str], str] = str) -> list[str]:
-        """Name each open blank by its headings or its clause. `hide` keeps a text's length."""
+        """Return each unfilled blank's headings or clause, masked by length-preserving `hide`."""
         text = hide(self.draft.text) if self.open else ""
         # Once a card is filled, its values cannot be told from headings.
         cells = (cell for table in form_cells(self.template.text) for cell in table)
@@ -90,7 +90,7 @@ class PaperForOne:
 
 
 def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[PaperSubject]:
-    """Return those of a kind that the town had in the period. Raises Refused if it had none."""
+    """Return the town's deputies, groups or homes in the period. Raises Refused if none."""
     if kind is SubjectKind.DEPUTY:
         rows = [seat.person_id for seat in seats_in(town, period)]
     elif kind is SubjectKind.GROUP:
@@ -106,9 +106,10 @@ def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[Paper
 
 
 def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> None:
-    """Let a report stand for a paper on each of a kind, or with None for itself alone.
+    """Make a report produce one copy for each deputy, group or home; None turns that off.
 
-    One that is about another kind is filled anew for the first. Raises Refused, NotAllowed.
+    A report about another kind of subject is refilled for the first of these. Raises Refused,
+    NotAllowed.
     """
     scope = ReportScope.of_report(report)
     if kind and (report.form or scope.town is None):
@@ -120,7 +121,7 @@ def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> Non
 
 
 def papers_of(report: Report, by: Author) -> list[PaperForOne]:
-    """Return the papers that a stored one gives by today's records. Raises Refused."""
+    """Return a report's copy for each deputy, group or home, filled now. Raises Refused."""
     facts, places = recent_facts(ReportScope.of_report(report)), document_of(report).places
     draft, links = draft_of_report(report), document_of(report).links
     papers, lists = SettledPaper(draft, facts, links, places, by).papers(), load_lists(report.lists)
@@ -128,7 +129,7 @@ def papers_of(report: Report, by: Author) -> list[PaperForOne]:
 
 
 def changed_copies(report: Report, by: Author) -> list[str]:
-    """Return those whose papers the records now give otherwise than they were signed."""
+    """Return the names of the subjects whose copies would now differ from the signed ones."""
     edition = report.editions.filter(version=report.version).first() if report.is_for_each else None
     if edition is None or not edition.copies:
         return []
@@ -139,7 +140,7 @@ def changed_copies(report: Report, by: Author) -> list[str]:
 
 
 def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
-    """Begin a new version if any copy has changed, and return how many have.
+    """Start a new version if any signed per-subject copy is outdated; return how many are.
 
     Raises NotAllowed, DraftConflict.
     """
@@ -159,9 +160,9 @@ def with_own_lists(
 
 
 class SettledPaper:
-    """A template with the links that its blanks have in the paper on one subject.
+    """A paper filled for one deputy, group or home, from which the others' are generated.
 
-    Each other paper is that template, filled from those links. A blank without one stays open.
+    Each is the same template, filled from the same links. A blank without a link stays open.
     """
 
     def __init__(
@@ -181,7 +182,7 @@ class SettledPaper:
         self.template = TemplateBlanks(draft, places, open_places(draft))
 
     def papers(self) -> Iterator[PaperForOne]:
-        """Yield one for each subject of its kind, in the order of their register."""
+        """Yield a filled paper for each deputy, group or home, in register order."""
         subjects = subjects_in(self.town, self.scope.period, self.subject.kind)
         for start in range(0, len(subjects), SUBJECTS_AT_ONCE):
             batch = subjects[start : start + SUBJECTS_AT_ONCE]
@@ -205,7 +206,7 @@ class SettledPaper:
     def _filling(
         self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Return what the blank's link gives for this subject; nothing leaves it a blank."""
+        """Return the pieces that fill a blank for this subject; () leaves it blank."""
         code = blank.chip.code if blank.chip else ""
         if one.row == self.scope.row or blank.link == FOR_ALL or self._is_in_date_line(blank):
             return blank.pieces
@@ -222,7 +223,7 @@ class SettledPaper:
         return self._counted(blank, one, context)
 
     def _is_in_date_line(self, blank: TemplateBlank) -> bool:
-        """The day below a paper is that of all its copies, unless the clerk has said otherwise."""
+        """Whether an unlinked blank is in the paper's date line, which all copies share."""
         paragraph = self.draft.paragraphs[self.draft.paragraph_at(blank.start)]
         return not (blank.link or blank.chip) and bool(_DATE_LINE.fullmatch(paragraph.text.strip()))
 
@@ -230,7 +231,7 @@ class SettledPaper:
         return Subject(one.kind, one.row - self.scope.key_origin)
 
     def _moved(self, code: str, one: PaperSubject) -> str:
-        """Return the code for another subject; one that is the town's stays."""
+        """Return a figure code retargeted to subject `one`; a town-wide code is unchanged."""
         return of_subject(code, self._subject(one)) if subject_of(code) == self.subject else code
 
     @cached_property
@@ -249,7 +250,7 @@ class SettledPaper:
 
     @cached_property
     def _names(self) -> list[tuple[int, int]]:
-        """The template's blanks for the subject's name, unless the clerk has said otherwise."""
+        """The spans of blanks for the subject's name, unless the clerk linked or skipped them."""
         said = [one.in_template for one in self.template.blanks if one.link or one.is_left]
         names = find_subject_blanks(self.template.draft.text, self.subject.kind)
         return [(at, to) for at, to in names if not any(a < to and at < b for a, b in said)]
@@ -261,7 +262,7 @@ class SettledPaper:
 
     @cached_property
     def _linked(self) -> dict[TemplateBlank, ValueSpan]:
-        """The blanks that the clerk or a model linked to a calculation, a record or nothing."""
+        """The blanks that have a link by the clerk or a model, each with its value span."""
         places = reader_of(self.draft, self.facts).places if self.links else {}
         spans = [
             (*one.span_in(self.draft), one) for key, one in places.items() if key in self.links
@@ -286,7 +287,7 @@ class SettledPaper:
     def _recounted(
         self, blank: TemplateBlank, own: Chip, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Return nothing where the number is unknown, or known only as a lower bound."""
+        """Return a chip's pieces for subject `one`; () if unknown or only a lower bound."""
         if own.cites_record and not cited_column(own.code):
             return ()
         if subject_of(own.code) != self.subject:
@@ -296,7 +297,7 @@ class SettledPaper:
     def _counted(
         self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Fill it as the template would be filled for this subject alone."""
+        """Return the pieces for an unlinked blank, from the figure that its words name; or ()."""
         binding = self._bindings.get(blank.in_template[0])
         if binding is None:
             return ()
@@ -310,7 +311,7 @@ class SettledPaper:
     def _linked_value(
         self, blank: TemplateBlank, place: ValueSpan, one: PaperSubject
     ) -> Sequence[Piece]:
-        """Return what a link filled in as plain words: a calculation, or a record's day."""
+        """Return a blank's linked calculation or date for this subject as plain text; or ()."""
         scope, records = self.scope, reader_of(self.draft, self.facts).period.records
         link = links_for(self.links, scope, scope_of(self.town, scope.period, one)).get(place.key)
         linked = resolve(link, place.mention, records) if link and link.has_filled else None
@@ -320,7 +321,7 @@ class SettledPaper:
 
 
 def _without_overlaps(changes: Sequence[Change]) -> Iterator[Change]:
-    """Of two changes to one place, the earlier in the list is made."""
+    """Yield the changes, skipping any that overlaps an earlier one in the list."""
     taken: set[int] = set()
     for start, end, pieces in changes:
         if taken.isdisjoint(range(start, end)):

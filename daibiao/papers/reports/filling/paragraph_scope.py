@@ -30,7 +30,7 @@ PARTS_OF_A_TERM = {THIS_YEAR: "最后一年"}
 
 @dataclass(frozen=True)
 class ParagraphScope:
-    """Without a `subject` it is the town's, and without `months` of the paper's whole period."""
+    """The `subject` and `months` that a paragraph counts; by default the town, whole period."""
 
     subject: Subject | None = None
     months: str = ""
@@ -40,7 +40,7 @@ class ParagraphScope:
         return self.subject.value if self.subject else "", self.months
 
     def narrow(self, code: str, period: Period) -> str:
-        """Return the figure's code as it counts here; "" if it cannot be counted so."""
+        """Return a figure's code limited to this subject and months; "" if that is impossible."""
         code = without_subject(code)
         if self.months and not (is_of_stocks(code) or _has_own_days(code)):
             code = in_days(code, self.months, period)
@@ -49,7 +49,7 @@ class ParagraphScope:
         return of_subject(code, self.subject) if self.subject else code
 
     def narrow_link(self, link: Link, period: Period) -> Link | None:
-        """Return a link to figures as it counts here; None if one of them cannot."""
+        """Return a link with each figure limited to this scope; None if one cannot be."""
         codes = [
             self.narrow(one.key, period) if figure_of(one.key) else "" for one in link.operands
         ]
@@ -62,7 +62,7 @@ def _has_own_days(code: str) -> bool:
 
 
 def whole_period_code(code: str, period: Period) -> str:
-    """Return the town's code for the whole period, whatever a scope has narrowed it to."""
+    """Return a figure's code without its subject and date filters."""
     return in_days(without_subject(code), "", period) or code
 
 

@@ -23,7 +23,7 @@ class CountRanker:
         self._scope = reader.period.book.facts.scope
 
     def offers_at(self, place: ValueSpan) -> list[Link]:
-        """Return what the place may count, best first, for its row's or its paragraph's records."""
+        """Return a value's candidate figures, best first, in its row's or paragraph's scope."""
         offers, period = self._reader.figure_at(place).offers, self._scope.period
         if owner := self.owner_at(place):
             own = (
@@ -39,7 +39,7 @@ class CountRanker:
         return [*offers]
 
     def is_likely(self, place: ValueSpan, link: Link) -> bool:
-        """Whether the reader's first offer is highlighted, and this link still measures that."""
+        """Whether the value's best candidate is likely, and `link` has the same base figure."""
         figure = self._reader.figure_at(place)
         first = figure.offers[0].operands[0].key if figure.offers else ""
         return (
@@ -47,12 +47,12 @@ class CountRanker:
         )
 
     def codes_at(self, place: ValueSpan) -> Iterator[str]:
-        """Yield the figure that the place has, and then those that it may mean."""
+        """Yield the code of the figure that a value has, then those of its candidates."""
         links = (self.whole_link_at(place), *self.offers_at(place))
         return (link.operands[0].key for link in links if link)
 
     def scope_at(self, place: ValueSpan) -> ParagraphScope:
-        """Return the paragraph's scope as the clerk set it, or else by the paper and its words."""
+        """Return the subject and months that a value counts: the clerk's choice, or by its text."""
         if chosen := self._scopes.get(place.sentence.paragraph):
             return chosen
         figure = self._reader.figure_at(place)
@@ -73,9 +73,9 @@ class CountRanker:
         return self._columns.named_at(cell) if cell else None
 
     def whole_link_at(self, place: ValueSpan) -> Link | None:
-        """Return the figures that it is linked to, filled from or certainly names, as the town's.
+        """Return a link to a value's figures for the whole town and period; None if it has none.
 
-        They are of the whole period. Return None for a number without a figure.
+        They come from its stored link, its chip, or the figure that its words certainly name.
         """
         draft, figure = self._reader.draft, self._reader.figure_at(place)
         named = (

@@ -42,7 +42,10 @@ def renew_for(
     pictures: Sequence[int] = (),
     job: RenewalOptions = ANY_TEXT,
 ) -> tuple[RenewedText, ReportContext]:
-    """Renew an uploaded text. Sentences from the town's signed editions keep their figures."""
+    """Update an uploaded text from the records; return the result and the counted values.
+
+    Sentences found in the town's signed editions keep their figures.
+    """
     signed = [] if scope.subject else signed_texts(scope.place, year)
     settled = recognize_sentences(text, signed, scope.period)
     taken = {chosen.start for chosen in job.chosen}
@@ -58,9 +61,10 @@ def renew_for(
 def template_job(
     text: str, year: int, *, is_own_file: bool, is_asked: bool = False
 ) -> RenewalOptions:
-    """Return what filling a template does: it renews only an earlier year's, or if `is_asked`.
+    """Return the options for filling a template: whether its written numbers are replaced too.
 
-    A plain text without any blank can have been given for nothing but renewal.
+    They are for an earlier year's text, or if `is_asked`. For a plain text without any blank, which
+    can only be meant for renewal, the look of the text decides.
     """
     has_blanks = find_name_blanks(text) or any(one.is_placeholder for one in parse(text).slots)
     if is_asked or is_of_earlier_year(text, year):
@@ -71,7 +75,7 @@ def template_job(
 
 
 def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft:
-    """Renew a report that was written here, for another period."""
+    """Return the draft of an earlier stored report with its numbers and dates updated."""
     text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
     codes = (chosen.code for chosen in settled.chosen)
     counted = load_context(scope, year, codes, text, is_past=not scope.is_several_years)
@@ -81,10 +85,10 @@ def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft
 
 @dataclass(frozen=True)
 class LinkedRenewal:
-    """A renewed text after a model's answer.
+    """An updated text after the links of a model's reply were applied.
 
-    `filled` has what the links filled, by its offsets in the template as it was given. `rest` is
-    the renewal without those places. `remarks` quote each sentence that the model remarked on.
+    `filled` has the values that they wrote, by offsets in the uploaded template. `rest` is the
+    update without those spans. `remarks` quote each sentence that the model remarked on.
     """
 
     answer: LinkAnswer
@@ -98,7 +102,7 @@ class LinkedRenewal:
 def with_links(
     composed: RenewedText, linking: UnstoredLinking, answer: LinkAnswer, town: Township
 ) -> LinkedRenewal:
-    """Fill the draft of a renewal from the answer's links, as a stored report is filled."""
+    """Fill an updated text's blanks from the links in a model's reply, without storing it."""
     reader = linking.reader
     template = replaced_values(composed.template, reader.draft.text)
     result = fill_from_links(reader, [], answer.links, guessed_chips(reader.draft, town), template)

@@ -63,16 +63,20 @@ _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代�
 
 
 def may_rescope(report: Report) -> bool:
-    """A paper drafted from the records was worded for its scope, and a signed one keeps it."""
+    """Whether a report may change its subject or period.
+
+    Not a county's or one event's, a signed one, or one generated and so worded for its scope.
+    """
     scope = ReportScope.of_report(report)
     return bool(scope.town) and not (report.form or scope.is_of_event or report.editions.exists())
 
 
 def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Author) -> None:
-    """Let the paper be about this subject and period. What somebody wrote stays as it is.
+    """Change a report's subject and period, refill its values, and save it.
 
-    What was filled in is filled anew, or is a blank again. What was typed into a blank for the
-    former subject or period is marked, to be confirmed. Raises Refused, NotAllowed, DraftConflict.
+    What somebody wrote stays. A filled value is filled anew or becomes a blank again. What was
+    typed into a blank for the former scope is marked 【待核】. Raises Refused, NotAllowed,
+    DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -130,10 +134,11 @@ def _refilled(
 
 
 def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
-    """Let a paragraph count these rows. Raises Refused, NotAllowed, DraftConflict.
+    """Limit one paragraph's figures to a subject and months, and save the report.
 
-    Each of its numbers that has a figure is filled anew or compared for them. One whose figure
-    cannot be counted so is a blank again or, if somebody wrote it, is no longer compared.
+    Each linked number is refilled or compared for that scope. If its figure cannot be limited so,
+    it becomes a blank again or, if somebody wrote it, is no longer compared. Raises Refused,
+    NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     paper = ReportScope.of_report(report)
@@ -196,7 +201,7 @@ def _template_of(draft: Draft, report: Report) -> TemplateBlanks:
 
 
 def _typed_for_one(unfilled: Draft, report: Report) -> dict[tuple[int, int], str]:
-    """Return the words that were typed for this copy alone, by their place in the template."""
+    """Return the text typed into blanks not shared by all copies, by span in the template."""
     blanks = (one for one in _template_of(unfilled, report).blanks if one.link != FOR_ALL)
     return {one.in_template: one.words for one in blanks if not (one.chip or one.is_empty)}
 
@@ -210,7 +215,7 @@ def _with_typed_marked(draft: Draft, report: Report, typed: Mapping[tuple[int, i
 
 
 def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> Draft:
-    """Return the draft with the new subject's columns in place of the former's."""
+    """Return the draft with the new subject's details (name, village…) in place of the old."""
     former, subject = ReportScope.of_report(report).subject, columns.scope.subject
     template = _template_of(draft, report)
     readers = (SubjectColumns(recent_facts(ReportScope.of_report(report))), columns)
@@ -230,10 +235,10 @@ def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> D
 
 
 def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str, Link]:
-    """Return the links of a paper as those of the same paper on another subject.
+    """Return a paper's links retargeted from the subject of `before` to that of `scope`.
 
-    A total follows the subject, and lapses if it cannot. One that was the town's in a paper on a
-    subject stays the town's. A link to one record lapses with another subject.
+    A link to the subject's total moves, or is dropped if it cannot. A town-wide total in a paper on
+    a subject stays. A link to one record is dropped.
     """
     if before.subject == scope.subject:
         return dict(links)
@@ -257,7 +262,7 @@ def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str
 def _filled(
     reader: PaperReader, notes: list[MarginNote], links: Links
 ) -> tuple[Draft, list[MarginNote], dict[str, Link]]:
-    """Fill the blanks from their links, and the others where the program is certain."""
+    """Fill blanks from `links` or a certain figure; return the draft, its notes and links."""
     blanks = (place for place in reader.places.values() if place.is_blank)
     figures = {place.key: reader.figure_at(place) for place in blanks}
     own = {
@@ -279,7 +284,7 @@ class IncompleteTotal:
 
 
 def incomplete_totals(report: Report) -> list[IncompleteTotal]:
-    """Return those that the paper's numbers and blanks name, in the order of the text."""
+    """Return the totals in a paper on several years that have years the registers lack."""
     scope = ReportScope.of_report(report)
     if not (scope.town and scope.is_several_years):
         return []
@@ -301,7 +306,7 @@ def _codes_in(reader: PaperReader, links: Links) -> Iterator[str]:
 
 
 def _stated_parts(code: str) -> list[Figure]:
-    """A rate is worked out from its two parts, so those are what is typed."""
+    """Return the figures that the clerk can type for a code: itself, or a rate's two parts."""
     figure = figure_of(code)
     if figure is None or figure.kind is not Kind.RATE:
         return [figure] if figure else []
@@ -309,9 +314,9 @@ def _stated_parts(code: str) -> list[Figure]:
 
 
 def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Period, bool]:
-    """Return the short parts of a year that a total lacks, or that the clerk has called complete.
+    """Return the part-years under six months at the ends of a paper on several years.
 
-    A part maps to True if it was called complete.
+    Only those that a total lacks (False) or that the clerk has called complete (True) are keys.
     """
     period = ReportScope.of_report(report).period
     lacking = {one.days for total in totals for one in total.years if one.stated is None}
@@ -327,9 +332,10 @@ def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Perio
 def state_years(
     *, report: Report, version: int, totals: Mapping[tuple[str, Period], Decimal | None], by: Author
 ) -> None:
-    """Store the totals of years without ledgers, by figure and days, and fill the paper again.
+    """Store hand-entered totals for years without records, and refill the report.
 
-    None takes a statement back. Raises NotAllowed, DraftConflict, ValidationError.
+    `totals` is keyed by figure code and period; None deletes one. Raises NotAllowed, DraftConflict,
+    ValidationError.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -342,7 +348,7 @@ def state_years(
 
 
 def state_total(*, town: int, code: str, days: Period, value: Decimal | None, by: Author) -> None:
-    """Store one year's total, or take it back. Raises NotAllowed, ValidationError."""
+    """Store a hand-entered total, or delete it for None. Raises NotAllowed, ValidationError."""
     new = statement_of(town, code, days)
     same = {name: getattr(new, name) for name in ("year", "is_half_year", "first", "last", "code")}
     stored = StatedFact.objects.filter(township=town, **same).first()

@@ -9,7 +9,7 @@ from daibiao.papers.reports.writing.facts.owner_codes import Owner
 
 
 def owners_by_label(town: Township) -> dict[str, Owner]:
-    """Return the town's villages and subjects. A name that two deputies bear is nobody's."""
+    """Return the town's villages and subjects by label; a name two deputies share is no key."""
     villages = Village.objects.filter(township=town).values_list("name", flat=True)
     subjects = {one.label: Subject(one.kind, one.row - town.pk) for one in subjects_of(town)}
     return {name: name for name in villages} | subjects

@@ -54,7 +54,7 @@ _TABLES = "tables of values"
 
 @dataclass(frozen=True)
 class StoredTable:
-    """`rows` are those of all sentences that the program did not write, and of every blank."""
+    """A report's review, with a row for each blank and each value outside generated text."""
 
     reader: PaperReader
     review: DraftReview
@@ -73,7 +73,7 @@ class StoredTable:
 
     @cached_property
     def counts(self) -> VerdictCounts:
-        """The verdicts of the rows, and of the chips in what the program wrote."""
+        """How many values agree, differ or are unchecked, with the chips of generated text."""
         states, review = Counter(row.state for row in self.rows), self.review
         written = review.counts_as_written
         return VerdictCounts(
@@ -151,7 +151,10 @@ def _chip_in(row: ValueRow, chips: Sequence[ShownChip]) -> ShownChip | None:
 def _with_its_chip(
     row: ValueRow, chip: ShownChip | None, reader: PaperReader, *, is_own: bool
 ) -> ValueRow:
-    """A chip is held against its own figure, and in a template it is what filled the blank."""
+    """Return a value's row with the state that its chip gives.
+
+    An outdated chip is an error. In a template's sentence a current one counts as filled in.
+    """
     if chip is None or row.value is None:
         return row
     if chip.is_changed:

@@ -45,7 +45,10 @@ _HOME = "代表之家"
 
 
 class SubjectColumns:
-    """The columns that `by` may put into a paper; without an author, none that is restricted."""
+    """Fills blanks from the record of a deputy, group or home.
+
+    Restricted columns such as telephones are available only if `by` may see them.
+    """
 
     def __init__(self, facts: ReportFacts, by: Author | None = None) -> None:
         self.facts, self.scope = facts, facts.scope
@@ -57,9 +60,9 @@ class SubjectColumns:
         return {name: one for name, one in columns if self._sees_contacts or not one.is_restricted}
 
     def chip(self, subject: Subject, column: str) -> Chip | None:
-        """Return the subject's value; None if the record lacks it, or it may not be seen.
+        """Return a chip with a column of the subject's record; None if empty or not visible.
 
-        A restricted one has no code, and goes into the paper as plain words.
+        A restricted column's chip has no code, and goes into the paper as plain words.
         """
         if column not in self.columns(subject.kind):
             return None
@@ -81,7 +84,7 @@ class SubjectColumns:
         return self._subject_among([*names]) if cell.above else None
 
     def named_at(self, cell: FormSlot) -> Owner | None:
-        """Return the subject that its row or its column names, or else its village or card."""
+        """Return the subject or village named by a cell's row, column or form heading, if any."""
         named = self.named_in_row(cell) or self._subject_among(cell.above)
         in_list = (*cell.beside, *cell.above) if cell.above else ()
         return named or first_owner(self._owners, (*in_list, cell.card_name or ""))
@@ -95,7 +98,11 @@ class SubjectColumns:
         return owners_by_label(self.scope.town) if self.scope.town else {}
 
     def owner_of(self, cell: FormSlot) -> Subject | None:
-        """A card and a list's only row are of whom it names, or else of the paper's subject."""
+        """Return the deputy, group or home whose details a form's cell asks for, or None.
+
+        That is the one that its row names. For a one-person form or a list's only row, it is the
+        name above the form, or else the paper's subject.
+        """
         is_own = not cell.above or cell.label not in cell.above
         is_own = is_own or (cell.is_alone and not cell.beside)
         is_nobodys = cell.above and cell.is_nameless and not self._is_label(cell.named_by)
@@ -109,7 +116,7 @@ class SubjectColumns:
         return bool(subject) and _column_named(words, subject) == "name"
 
     def labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
-        """Yield each blank whose label is the name of a column, with whose column that is."""
+        """Yield (start, end, subject, column) for each blank labelled with a record's column."""
         found = [*self._labelled_blanks(text)]
         unsure = only_offered_columns(self.scope) if found else ()
         return (one for one in found if one[3] not in unsure)
@@ -136,7 +143,7 @@ class SubjectColumns:
                 yield blank.start, blank.end, subject, column
 
     def edits(self, text: str) -> Iterator[TextEdit]:
-        """Yield the filling of each such blank, and of those for the town and the quarter."""
+        """Yield the edits that fill blanks for a subject's details, the town and the quarter."""
         for start, end, subject, column in self.labelled_blanks(text):
             if value := self.chip(subject, column):
                 yield TextEdit(start=start, end=end, text=value.text, figure=value.code or None)
@@ -160,7 +167,7 @@ class SubjectColumns:
 
 
 def cited_column(code: str) -> tuple[Subject, str] | None:
-    """Return whose column a chip holds, and which; None for any other chip."""
+    """Return (subject, column) for a chip that shows a subject's record; else None."""
     citation = Citation.parse(code)
     for kind in SubjectKind:
         if citation and citation.key is not None and citation.kind == record_kind_of(kind):

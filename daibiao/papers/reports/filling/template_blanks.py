@@ -70,7 +70,10 @@ class TemplateBlank:
 
 
 class TemplateBlanks:
-    """`places` are those that the report keeps, and `still_open` its unfilled ones."""
+    """Recovers the template and the blanks of a filled paper.
+
+    `places` are the template spans stored with the report, and `still_open` its unfilled blanks.
+    """
 
     def __init__(
         self, paper: Draft, places: Sequence[TemplatePlace], still_open: Iterable[OpenPlace]
@@ -96,7 +99,7 @@ class TemplateBlanks:
         return {one: cells[one.in_template] for one in self.blanks if one.in_template in cells}
 
     def _found(self, still_open: Iterable[OpenPlace]) -> Iterator[TemplateBlank]:
-        """Yield them in any order; of two that overlap, the one that begins first counts."""
+        """Yield the filled and unfilled blanks in any order; they may overlap."""
         text, chips = self.paper.text, self.paper.chips
         for place in self._places:
             start, end = place.start, place.end
@@ -131,20 +134,23 @@ class TemplateBlanks:
 
 
 def _is_a_time(text: str, place: TemplatePlace) -> bool:
-    """Whether a renewal moved a year, a day or a session there, which is the same for all."""
+    """Whether the span is a year, day or session number, which is the same in all copies."""
     times = ("年", "月", "日", "届", "次会议")
     return text.endswith(times, 0, place.end) or text.startswith(times, place.end)
 
 
 def _is_common(text: str, start: int, end: int, mark: str) -> bool:
-    """The title's year and the number of a term are nobody's own."""
+    """Whether a filled blank is shared by all copies: the title's year or the number of a 届."""
     is_in_title = "\t" not in text[:start] and "。" not in text[:start]
     is_year = is_in_title and text.startswith("年", end) and text[start:end].isdecimal()
     return text[start:end] != mark and (is_year or text.startswith("届", end))
 
 
 def places_of_template(template: str, paper: Draft) -> list[TemplatePlace]:
-    """Return the places that a new paper keeps. A marked number of last year's is no blank."""
+    """Return the spans of a new paper's blanks and replaced values, to store with it.
+
+    Last year's number marked 【待核】 does not count as a blank.
+    """
     blanks = [one for one in open_places(paper) if not MARKS.match(paper.text, one.end)]
     left = _left_to_others(paper.text, blanks)
     return [
@@ -155,7 +161,7 @@ def places_of_template(template: str, paper: Draft) -> list[TemplatePlace]:
 
 
 def _left_to_others(text: str, blanks: Sequence[OpenPlace]) -> Iterator[OpenPlace]:
-    """Yield the cells of a list's spare rows, and the date beside a seal or a signature."""
+    """Yield the blanks that stay empty: in spare rows, or a date beside a seal or signature."""
     spare = {cell.start for table in form_cells(text) for cell in table if cell.is_spare}
     for blank in blanks:
         before = text[: blank.start].rpartition("\n")[2].rpartition("\t")[2].rpartition("。")[2]

@@ -11,7 +11,7 @@ from daibiao.text.prose.quantities.blanks import BLANK_QUARTER
 
 
 def quarter_edits(text: str, period: Period) -> Iterator[TextEdit]:
-    """Yield the filling of each such blank above the first table, if the period is a quarter."""
+    """Yield an edit for each 第　季度 blank above the first table, if the period is a quarter."""
     head, quarter = text.partition("\t")[0], quarter_of(period).removesuffix("季度")
     for blank in BLANK_QUARTER.finditer(head) if quarter and "。" not in head else ():
         words = quarter.removeprefix("第") if head.endswith("第", 0, blank.start()) else quarter

@@ -29,7 +29,7 @@ _SPELLING = frozenset(
 
 
 class TodoKind(StrEnum):
-    """In the order in which the page sums them up."""
+    """The kinds of to-do in a paper, in the order in which the page counts them."""
 
     ERROR = "error"
     QUESTION = "question"
@@ -45,7 +45,7 @@ class TodoKind(StrEnum):
 
     @property
     def blocks_signing(self) -> bool:
-        """The others are stored with the edition if they are left."""
+        """Whether such a to-do prevents signing; other open ones are stored with the edition."""
         return self not in {TodoKind.COMMENT, TodoKind.REMINDER, TodoKind.SPELLING}
 
 
@@ -58,11 +58,11 @@ _KINDS_OF_STATES = {
 
 @dataclass(frozen=True, kw_only=True)
 class TodoItem:
-    """One decision, on the words at `spans`. Without any it is on the whole `paragraph`.
+    """One thing for the clerk to decide, at `spans`, or without any on the whole `paragraph`.
 
-    `start` is the offset that orders it. It is about a `row`, a `chip` that differs from the
-    records, a `case`, or its `remarks`. The remark of a row, or of a checked `sentence`, settles
-    that whole sentence.
+    `start` is the offset that orders it. It is about a value's `row`, a `chip` that differs from
+    the records, an unconfirmed example (`case`), or its findings (`remarks`). Dismissing the
+    finding of a row or of a checked `sentence` covers that whole sentence.
     """
 
     kind: TodoKind
@@ -78,7 +78,7 @@ class TodoItem:
 
     @property
     def key(self) -> str:
-        """Names it within one version of the text."""
+        """An identifier that is unique within one version of the text."""
         if self.row:
             return value_key(self.row)
         identity = self.remarks[0].identity[:8] if self.remarks else ""
@@ -94,9 +94,9 @@ def value_key(row: ValueRow) -> str:
 
 
 def list_todos(review: DraftReview, rows: Sequence[ValueRow]) -> list[TodoItem]:
-    """Return the items in the order of the paper, with spelling last.
+    """Return a paper's to-dos in text order, with spelling last and no duplicates.
 
-    `rows` are the values of the reviewed draft. No words are asked about twice.
+    `rows` are the values of the reviewed draft.
     """
     items = [
         *_paragraph_items(review),
@@ -116,7 +116,7 @@ def list_hints(review: DraftReview) -> list[TodoItem]:
 
 
 def _value_items(review: DraftReview, rows: Iterable[ValueRow]) -> Iterator[TodoItem]:
-    """A value that differs waits until it is corrected, or its sentence is kept for a reason."""
+    """Yield a to-do for each blank, and each differing value whose finding is not dismissed."""
     noted = zip(review.checked, review.noted, strict=False)
     by_sentence = {sentence.start: remark for sentence, remark in noted}
     # These have items of their own, which hold their corrections.
@@ -141,7 +141,7 @@ def _value_items(review: DraftReview, rows: Iterable[ValueRow]) -> Iterator[Todo
 
 
 def changed_chip_items(review: DraftReview) -> Iterator[TodoItem]:
-    """Yield each linked value that the records give otherwise by now."""
+    """Yield an error to-do for each chip that differs from the current records."""
     for shown in review.changed:
         placed = shown.placed
         now = f"台账里现在是“{shown.now}{shown.unit}”" if shown.now else "记录已作废或修改"
@@ -156,7 +156,7 @@ def changed_chip_items(review: DraftReview) -> Iterator[TodoItem]:
 
 
 def _sentence_items(review: DraftReview, rows: Sequence[ValueRow]) -> Iterator[TodoItem]:
-    """Yield the sentences with a problem that is no value's, and the unconfirmed cases."""
+    """Yield to-dos for sentence problems other than wrong values, and unconfirmed examples."""
     differing = [row for row in rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
     for sentence, remark in review.unsettled:
         problems = [one for one in sentence.problems if not _is_of_value(one, sentence, differing)]
@@ -198,7 +198,7 @@ def _is_of_value(
 
 
 def _paragraph_items(review: DraftReview) -> Iterator[TodoItem]:
-    """Yield last year's paragraphs, the proposed ones, and the comments."""
+    """Yield to-dos for last year's paragraphs, suggested paragraphs and open comments."""
     starts = review.draft.starts
     marked: dict[int, list[DraftFinding]] = defaultdict(list)
     for remark in (one for one in review.heeded if _is_in_outdated_prose(one, review.draft)):
@@ -228,7 +228,7 @@ def _paragraph_items(review: DraftReview) -> Iterator[TodoItem]:
 
 
 def _borrowed_items(review: DraftReview) -> Iterator[TodoItem]:
-    """Yield one item for all the borrowed words of a sentence."""
+    """Yield one to-do for each sentence with words that seem to be from another town or year."""
     starts = [sentence.start for sentence in sentences_of(review.draft)] if review.borrowed else []
     by_sentence: dict[int, list[DraftFinding]] = defaultdict(list)
     for remark in review.borrowed:
@@ -251,7 +251,7 @@ def _finding_items(review: DraftReview) -> Iterator[TodoItem]:
 
 
 def _is_grouped(remark: DraftFinding, review: DraftReview) -> bool:
-    """Whether it is decided together with the others of its sentence or its paragraph."""
+    """Whether a finding shares one to-do with the others of its sentence or paragraph."""
     return remark.finding.kind == BORROWED or _is_in_outdated_prose(remark, review.draft)
 
 

@@ -30,7 +30,7 @@ class OpenBlanks:
         links: Links,
         meant: RememberedFigures,
     ) -> OpenBlanks:
-        """`meant` are the figures that were chosen for phrases before."""
+        """Collect a draft's blanks with suggestions; `meant` has earlier choices by phrase."""
         blanks = [
             replace(one, meant=meant.get(phrase_at(draft.text, one.start), {}) if meant else {})
             for one in (open_places(draft) if composed.open else ())

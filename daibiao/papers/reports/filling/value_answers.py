@@ -35,13 +35,13 @@ OPERAND = "="  # before a fact's key and its selector, in place of an offer's ke
 
 @dataclass(frozen=True, kw_only=True)
 class TableAnswers:
-    """Rows are named by their `span`.
+    """What the clerk submitted for a report's values and blanks, each named by its `span`.
 
-    `typed` has the words for open or filled rows, and `chosen` an offer's `key`, `none` or an
-    OPERAND. The marked words of the row `kept` stay, and the row `corrected` takes its recorded
-    value. The blanks of the rows `left` stay, and the row `reopened` is to be filled after all.
-    `linked` has the column or figure that each of these blanks is to follow.
-    `in_bulk` are those of the `chosen` that one press took for a whole paragraph.
+    `typed` has the words for open or filled rows, and `chosen` a suggestion's `key`, `none` or an
+    OPERAND. The 【待核】 words of the row `kept` stay, and the row `corrected` takes its recorded
+    value. The blanks `left` stay empty, and the row `reopened` is to be filled after all. `linked`
+    has the column or figure that each of these blanks is filled from. `in_bulk` are those of the
+    `chosen` that one click took for a whole paragraph.
     """
 
     version: int
@@ -65,7 +65,7 @@ def rows_of(report: Report) -> list[ValueRow]:
 
 
 def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
-    """Write them all or none, and return how many. Raises Refused, NotAllowed, DraftConflict."""
+    """Save all input or none; return the count. Raises Refused, NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     if report.version != answers.version:
         raise DraftConflict(report)
@@ -113,7 +113,7 @@ def _describe(fillings: Sequence[BlankFilling], count: int) -> str:
 def _typed_phrases(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
 ) -> list[str]:
-    """Return the words around each typed number. One in a plan states no fact."""
+    """Return the words around each number that the clerk typed, except in the plans."""
     places = (row.place for row in rows if row.place and row.span in answers.typed)
     return [
         reader.phrase_of(place)
@@ -125,7 +125,10 @@ def _typed_phrases(
 def _written_and_linked(
     table: StoredTable, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
 ) -> tuple[list[BlankFilling], set[TemplatePlace]]:
-    """Return the words to write, and the places to store. A row's own answer counts first."""
+    """Return the text edits and the template spans to store for the clerk's input.
+
+    What was entered for a single row overrides a link given for its blank.
+    """
     linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
     linked = [
         one
@@ -139,7 +142,7 @@ def _written_and_linked(
 def _chosen_links(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
 ) -> Iterator[tuple[str, Link]]:
-    """Yield each chosen link after its place's key. Raises RowGone."""
+    """Yield (value key, link) for each link that the clerk chose. Raises RowGone."""
     for row in rows:
         key = answers.chosen.get(row.span, SUGGESTED)
         if row.place is None or key == SUGGESTED:
@@ -156,7 +159,7 @@ def _chosen_links(
 
 
 def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlace]:
-    """Return the report's places with what the answers add to them. Raises RowGone."""
+    """Return the template spans updated by the clerk's input. Raises RowGone."""
     places = set(table.places)
     for row in table.rows:
         blank = TemplatePlace(row.start, row.end)
@@ -172,7 +175,7 @@ def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlac
 
 
 def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[BlankFilling]:
-    """Yield the words that take the place of each row's, and of its mark. Raises RowGone."""
+    """Yield an edit that writes each entered value and drops its 【待核】. Raises RowGone."""
     for row in rows:
         words = row.words.replace(UNCHECKED, "")
         if row.suggestion and answers.chosen.get(row.span) == SUGGESTED:

@@ -33,9 +33,10 @@ MAX_FIGURES_TO_INSERT = 8
 
 @dataclass
 class ValueAnswers:
-    """`offers` are best first. `uncounted` are the totals of which no exact number is known.
+    """The results of a search for a blank's value: `offers`, best first.
 
-    If it `lacks_likeliest`, the first of those is what the words most likely mean.
+    `uncounted` are matching totals without an exact number. `lacks_likeliest` means that the first
+    of those is the best match.
     """
 
     offers: list[ValueOffer] = field(default_factory=list)
@@ -52,10 +53,10 @@ def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
 def answers_for(
     words: str, place: ValueSpan, reader: PaperReader, ranker: CountRanker
 ) -> ValueAnswers:
-    """Return the totals, and then the single records' values, that the words may mean here.
+    """Return the totals, then single records' values, that a search typed at a value finds.
 
-    Totals are of the rows of the place's paragraph or cell, as far as the words name no others.
-    Raises Refused for a time that is not understood.
+    Totals have the scope of the value's paragraph or cell, unless the words name another. Raises
+    Refused for a time that is not understood.
     """
     amount, index = place.mention.amount, reader.period.records.index
     answers = _totals_for(words, place, reader, ranker) if amount else ValueAnswers()
@@ -91,7 +92,7 @@ def _totals_for(
 
 
 def _selection_at(place: ValueSpan, reader: PaperReader, ranker: CountRanker) -> RowSelection:
-    """Return the rows that the clerk has set for the paragraph, or else those of its words."""
+    """Return the record filter for a value: the clerk's for the paragraph, or by its text."""
     scope, read = ranker.scope_at(place), reader.figure_at(place).selection
     is_as_read = (scope.subject, scope.months) == (read.session or read.subject, read.days)
     return read if is_as_read else RowSelection(subject=scope.subject, days=scope.months)
@@ -100,7 +101,10 @@ def _selection_at(place: ValueSpan, reader: PaperReader, ranker: CountRanker) ->
 def _codes_asked(
     words: str, facts: ReportFacts, selection: RowSelection, unit: str | None = None
 ) -> Iterator[str]:
-    """Yield each figure as the selection counts it. A cell, whose `unit` is "", gets no guesses."""
+    """Yield the codes of the figures that the words ask for, limited by `selection`.
+
+    For a table cell, whose `unit` is "", only exact matches are yielded.
+    """
     scope = facts.scope
     town = town_setting(scope, facts.town_names, words if sessions_named_in(words) else "")
     if selection.subject and selection.subject.kind is SubjectKind.SESSION:

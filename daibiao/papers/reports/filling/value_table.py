@@ -45,7 +45,7 @@ class RowGone(Refused):
 
 
 class ValueState(StrEnum):
-    """The first three need the clerk."""
+    """The status of a value or blank in a paper; the first three need the clerk."""
 
     ERROR = "error"
     QUESTION = "question"
@@ -71,9 +71,9 @@ _LABELS = dict(
 
 @dataclass(frozen=True)
 class ValueOffer:
-    """A recorded value to choose, with who proposed it. Its `words` would fill the place.
+    """A recorded value suggested for a blank or a number; `words` is the text to fill in.
 
-    One that `is_likely` is highlighted if it comes first, so that Enter takes it.
+    If the first suggestion `is_likely`, it is highlighted, so that Enter takes it.
     """
 
     link: Link
@@ -91,25 +91,25 @@ class ValueOffer:
 
     @property
     def counts_what(self) -> str:
-        """What it counts, in words. The only calculation that is offered is a rate of ratings."""
+        """A description of the value; the only suggested formula is a satisfaction rate."""
         if self.link.formula and self.link.linker is LinkAuthor.PROGRAM:
             return f"{self.fact.text.partition('：')[0]}：满意和基本满意的占比（{self.recorded}）"
         return self.recorded
 
     @property
     def key(self) -> str:
-        """Changes with the value, so that a press chooses only what the page showed."""
+        """A digest of the value and its source, so that a click takes only what was shown."""
         return identity_of(self.recorded, *(key for key, _ in self.link.operands))
 
 
 @dataclass(frozen=True, kw_only=True)
 class ValueRow:
-    """`start` and `end` are offsets in the draft. Only a row with a `place` can have a link.
+    """One value or blank of a paper, at `start:end` of the draft, with its state.
 
-    `before` and `after` are the rest of its sentence.
-    An open row `is_marked` if it has words, which wait to be confirmed. `why` is what is known
-    against filling it. A blank that no link can fill may have a `suggestion`. `earlier` is what
-    the template had here, and `heading` that of a cell's column.
+    Only a row with a `place` can have a link. `before` and `after` are the rest of its sentence. An
+    open row `is_marked` if it has words with 【待核】, and `why` says why it was not filled. A
+    blank that no link can fill may have a `suggestion`. `earlier` is what the template had here,
+    and `heading` that of a cell's column.
     """
 
     state: ValueState
@@ -146,7 +146,7 @@ class ValueRow:
 
     @property
     def can_be_linked(self) -> bool:
-        """Whether it is a number or a day, or else was held against a record."""
+        """Whether the clerk may pick a source: for a number, a day, or a compared value."""
         if self.place is None or self.state is ValueState.LEFT:
             return False
         mention = self.place.mention
@@ -180,10 +180,10 @@ def value_rows(
     open_places: Sequence[OpenPlace] | None = None,
     scopes: Mapping[int, ParagraphScope] | None = None,
 ) -> list[ValueRow]:
-    """Return the rows that need the clerk and then the others, each in the paper's order.
+    """Return a row for each value and blank, in text order, those that need the clerk first.
 
-    `open_places` are those of a stored report; without them, the blanks that the reader finds.
-    `scopes` are those that the clerk gave to paragraphs.
+    `open_places` are a stored report's blanks; by default the reader finds them. `scopes` are those
+    that the clerk gave to paragraphs.
     """
     draft, reader = reader.draft, reader.with_links(links)
     places = {place.span_in(draft): place for place in reader.places.values()}
@@ -266,7 +266,7 @@ def other_readings(place: ValueSpan, reader: PaperReader) -> tuple[ValueOffer, .
 def first_offers(
     place: ValueSpan, reader: PaperReader, ranker: CountRanker
 ) -> tuple[ValueOffer, ...]:
-    """Return what a place was offered before somebody linked it. None of it is highlighted."""
+    """Return the values that would be suggested if this one had no link, none highlighted."""
     offers = _guessed_offers(place, reader, ranker, ranker.offers_at(place))
     return tuple(replace(offer, is_likely=False) for offer in _best(offers))
 
@@ -341,7 +341,7 @@ def _open_row(
 
 
 def _best(offers: Iterable[ValueOffer]) -> tuple[ValueOffer, ...]:
-    """Return the first few that differ in value. A lower bound has no words, and fills nothing."""
+    """Return the first few suggestions with distinct values, skipping inexact ones."""
     by_words: dict[str, ValueOffer] = {}
     for offer in (one for one in offers if one.words):
         first = by_words.setdefault(offer.words, offer)
@@ -380,7 +380,7 @@ def _offers_for_blank(
     links: Links,
     guesses: Iterable[ValueOffer],
 ) -> Iterator[ValueOffer]:
-    """Yield the likeliest first: a link, what was chosen or typed for its words, then guesses."""
+    """Yield a blank's suggestions: its link, earlier choices for its phrase, then guesses."""
     link, figure = links.get(place.key), reader.figure_at(place)
     if link and link.linker is LinkAuthor.CLERK and not link.operands:
         return
@@ -402,7 +402,7 @@ def _offers_for_blank(
 def _remembered_offers(
     open_place: OpenPlace, place: ValueSpan, reader: PaperReader
 ) -> Iterator[ValueOffer]:
-    """Yield what the same wording counted in other papers, unless the text narrows the rows."""
+    """Yield the figures chosen for the same phrase before, unless this text adds a filter."""
     figure, is_due = reader.figure_at(place), not reader.layout.is_plan(place.sentence)
     for code, source in open_place.meant.items():
         is_change = code.partition(AGAINST)[2] in YEAR_COMPARISONS
@@ -415,7 +415,7 @@ def _remembered_offers(
 def _guessed_offers(
     place: ValueSpan, reader: PaperReader, ranker: CountRanker, links: Sequence[Link]
 ) -> Iterator[ValueOffer]:
-    """Yield the reader's highlighted offer, a record's value with like words, then its others."""
+    """Yield guessed values: the likely total, a similarly worded record's, then other totals."""
     figure = reader.figure_at(place)
     counts = [offer for link in links for offer in _offer_of_code(link, place, reader)]
     for offer in counts[:2]:  # a county's sum is there twice
@@ -438,7 +438,7 @@ def _guessed_offers(
 
 
 def _offer_of_code(link: Link, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
-    """Return a link's offers, also a county's incomplete sum, which only a person may choose."""
+    """Yield a link's value, also a county's incomplete sum, which only a person may choose."""
     for offer in _offer(link, place, reader):
         if AGAINST + SHARE_OF in offer.fact.key and (offer.number or 0) > PERCENT:
             continue  # its part and its whole are of different rows

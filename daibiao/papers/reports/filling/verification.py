@@ -44,9 +44,10 @@ _LEVEL_WORDS = {ProblemLevel.ERROR: "不符", ProblemLevel.LOOK: "请看一看"}
 
 @dataclass(frozen=True)
 class VerifiedPaper:
-    """`remarks` say what was not read, and whether the paper seems to be of another year.
+    """An uploaded paper checked against the records, without being stored.
 
-    With a model's `answer` its values are compared by the links in that.
+    `remarks` say what was not read, and whether the paper seems to be of another year. With a
+    model's reply in `answer`, its values are compared by the links in that.
     """
 
     upload: UploadedReport
@@ -69,7 +70,7 @@ class VerifiedPaper:
         return UnstoredLinking(self.draft, self.facts)
 
     def with_answer(self, answer: str, questions: LinkQuestions | None = None) -> VerifiedPaper:
-        """Raises UnusableAnswer."""
+        """Return a copy that is checked by the links in a model's reply. Raises UnusableAnswer."""
         return replace(self, answer=self.linking.read(answer, questions))
 
     @property

@@ -60,7 +60,7 @@ class TooManyRows(Refused):
 
 
 class ListCells:
-    """The records of one list in a paper of this scope, and what its columns say of them."""
+    """Selects the records of one list in a form, and computes their cells."""
 
     def __init__(self, settings: ListSettings, scope: ReportScope, town: Township) -> None:
         self.settings, self.scope, self.town = settings, scope, town
@@ -115,7 +115,7 @@ class ListCells:
         return [(chip(row_code(one.key), words),) if words else () for one, words in texts]
 
     def _answers(self, link: str, records: Sequence[ListedRecord]) -> Iterator[str]:
-        """Yield 是 for a tick or a count above 0, 否 for none, and "" where it is not known."""
+        """Yield 是 for each record with a √ or a count above 0, else 否; "" where unknown."""
         cells = self.column(link, records)
         known = self.column(COLUMN + column_of_link(link), records) if TICK in link else cells
         for cell, value in zip(cells, known, strict=True):
@@ -150,13 +150,13 @@ class ListCells:
 
 
 def _sort_key(words: str) -> list[object]:
-    """Numbers and days go by their size, and words by their strokes, as official lists do."""
+    """Return a key that sorts numbers and dates by size, and Chinese words by stroke order."""
     parts = enumerate(_NUMBERS.split(words))
     return [Decimal(part) if at % 2 else stroke_sort_key(part) for at, part in parts]
 
 
 def _count_cell(total: FigureResult, heading: str) -> CellPieces:
-    """A lower bound is no total, so its cell stays empty."""
+    """Return a figure's cell in the heading's unit; empty if it is unknown or a lower bound."""
     if total.basis.is_partial or not isinstance(total.value, int | Decimal):
         return ()
     unit = total.figure.unit

@@ -62,7 +62,7 @@ class ChoiceGone(Refused):
 
 @dataclass(frozen=True)
 class ColumnOffer:
-    """A link for a column, with a few of the words that it would write."""
+    """A suggested source for a list column, with a few sample values."""
 
     link: str
     name: str
@@ -71,7 +71,7 @@ class ColumnOffer:
 
 @dataclass(frozen=True)
 class ShownColumn:
-    """A column with its link's `name`, or else its `offers`. `notice` says why cells are empty."""
+    """A list column on the page: its source's `name`, or `offers`; `notice` explains gaps."""
 
     index: int
     heading: str
@@ -91,12 +91,12 @@ class ShownList:
 
     @cached_property
     def records(self) -> Sequence[ListedRecord]:
-        """Those of its rows; while these are only offered, those that they would be."""
+        """The records in the list's rows, or those proposed if it is not confirmed yet."""
         return self.written.records if self.settings.is_settled else self.written.cells.selected
 
     @property
     def doubt(self) -> str:
-        """Why its rows are only offered."""
+        """The message on why the list's rows need the clerk's confirmation."""
         if self.settings.unread:
             return f"看不出“{self.settings.unread}”要的是哪些记录"
         if not self.records:
@@ -114,7 +114,7 @@ class ShownList:
 
     @property
     def conditions(self) -> list[Choice]:
-        """Each condition as `key=value`, with its words."""
+        """The list's filters, each as (`key=value`, label)."""
         pairs = ((key, one) for key, values in self.settings.conditions.items() for one in values)
         return [(f"{key}={one}", _condition_name(self.listed, key, one)) for key, one in pairs]
 
@@ -136,7 +136,7 @@ class ShownList:
 
     @cached_property
     def link_choices(self) -> list[tuple[str, list[Choice]]]:
-        """Every link that a column can get, in groups."""
+        """Every source that a column can be filled from, as (group title, choices)."""
         return link_choices(self._reader)
 
     @property
@@ -149,7 +149,7 @@ class ShownList:
         return dict(self.order_choices).get(self.settings.order) or self._name(self.settings.order)
 
     def offers_for(self, at: int) -> ShownColumn:
-        """Return a column as it is shown while it has no link."""
+        """Return column `at` as unlinked, with the sources that its heading suggests."""
         offers = (self.offer(link, at) for link in self._reader.offers(self.settings.headings[at]))
         return ShownColumn(at, self.settings.heading(at), OPEN, "", [*offers])
 
@@ -180,7 +180,7 @@ class ShownList:
 
 
 def lists_of(report: Report, viewer: Author) -> list[ShownList]:
-    """Return the lists that the report's text has. Raises TooManyRows."""
+    """Return the lists of records in a report, as its page shows them. Raises TooManyRows."""
     lists = load_lists(report.lists)
     _, written = write_lists(draft_of_report(report), lists, ReportScope.of_report(report))
     indexes = {id(settings): index for index, settings in enumerate(lists)}
@@ -190,7 +190,10 @@ def lists_of(report: Report, viewer: Author) -> list[ShownList]:
 def open_place_at(
     report: Report, offset: int, viewer: Author
 ) -> tuple[ShownList | None, ShownColumn | None]:
-    """Return the list and the unlinked column that a blank stands for; no column for all rows."""
+    """Return the list and the unlinked column of the blank at `offset`.
+
+    The column is None if the list's rows are not confirmed yet; both are None for any other blank.
+    """
     draft = draft_of_report(report)
     index = draft.paragraph_at(offset)
     at = draft.text.count("\t", draft.starts[index], offset)
@@ -204,7 +207,7 @@ def open_place_at(
 
 
 def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
-    """Return every link that a column of this reader's register can get, in groups."""
+    """Return every source that a column of this register can have, as (group title, choices)."""
     listed, columns = reader.listed, reader.columns
     owner = sample_owner(listed.subject_kind)
     counts = (
@@ -263,7 +266,7 @@ Change = Callable[[ListSettings, HeadingReader, ReportScope], ListSettings]
 
 
 def change_list(*, report: Report, version: int, index: int, change: Change, by: Author) -> None:
-    """Apply a change to one list and write its rows again. The next paper on the form has it too.
+    """Change one list's settings and regenerate its rows; later papers on the form inherit it.
 
     Raises NotAllowed, DraftConflict, Refused; then nothing is written.
     """
@@ -290,7 +293,7 @@ def link_column(column: int, link: str) -> Change:
 
 
 def set_condition(condition: str, *, is_wanted: bool) -> Change:
-    """`condition` is `key=value`. Several values of one column mean any of them."""
+    """Return a change that adds or removes the filter `key=value`; one key's values are ORed."""
     key, _, value = condition.partition("=")
 
     def change(settings: ListSettings, reader: HeadingReader, scope: ReportScope) -> ListSettings:
@@ -307,7 +310,7 @@ def set_condition(condition: str, *, is_wanted: bool) -> Change:
 
 
 def set_order(link: str, *, is_descending: bool) -> Change:
-    """An empty link is the register's own order."""
+    """Return a change that sorts a list by `link`, or in the register's order if that is ""."""
 
     def change(settings: ListSettings, reader: HeadingReader, _: ReportScope) -> ListSettings:
         if link and not (link.startswith((COLUMN, FIGURE)) and is_possible_link(link, reader)):
@@ -320,12 +323,12 @@ def set_order(link: str, *, is_descending: bool) -> Change:
 def confirm_rows(
     settings: ListSettings, _reader: HeadingReader, _scope: ReportScope
 ) -> ListSettings:
-    """Take the rows that were offered, and bring back any that were deleted."""
+    """Return the settings with the proposed rows accepted and any deleted ones restored."""
     return settings.changed(is_settled=True, unread="", listed=())
 
 
 def choose_register(slug: str, by: Author) -> Change:
-    """Let the rows be another register's, whose columns are linked anew."""
+    """Return a change that lists another register's records, and links the columns again."""
 
     def change(settings: ListSettings, _: HeadingReader, scope: ReportScope) -> ListSettings:
         listed = listed_registers().get(slug)

@@ -44,7 +44,7 @@ _OF_A_SPEAKER = frozenset({"village", "home"})  # they would tell who asked for 
 
 @dataclass(frozen=True)
 class CellWording:
-    """How cells are worded: as in an export, and as of the cut-off day of the paper's `scope`."""
+    """The context for formatting list cells: a formatter, and the `scope` with its cut-off day."""
 
     formatter: CellFormatter
     scope: ReportScope
@@ -62,10 +62,11 @@ Read = Callable[[ListedRecord, CellWording], Cell]
 
 @dataclass(frozen=True)
 class ListColumn:
-    """`labels` are the headings under which a form asks for it, its own first.
+    """A value of a record that a list can show, and the function to `read` it.
 
-    Only who may see its `personal_data` can link it. `choices` are the words that it can hold.
-    One of yes or no has its `answers` by "yes" and "no".
+    `labels` are the headings that forms use for it, its own first. Only a user who may see its
+    `personal_data` can link it. `choices` are its possible values. A yes/no column has its wordings
+    in `answers`, under "yes" and "no".
     """
 
     labels: tuple[str, ...]
@@ -124,7 +125,7 @@ def _kind_of_event(record: ListedRecord, _: CellWording) -> Cell:
 
 
 def columns_for(listed: ListedRegister, viewer: Author, town: int) -> dict[str, ListColumn]:
-    """Return those that the viewer may put into a paper."""
+    """Return, by name, the register's columns that the viewer may put into a paper."""
     return {
         name: column
         for name, column in columns_of(listed).items()
@@ -197,7 +198,7 @@ def _read_column(
 
 
 def _count_of(persons: ListColumn) -> ListColumn:
-    """Return the column that says how many persons another names; none named is not known."""
+    """Return a column that counts the names in `persons`; without any, the count is unknown."""
 
     def count(record: ListedRecord, showing: CellWording) -> Cell:
         names = persons.words(record, showing)
@@ -214,7 +215,7 @@ def _own_name(record: ListedRecord, _: CellWording) -> Cell:
 
 
 def _district(record: ListedRecord, _: CellWording) -> Cell:
-    """A roster without districts has its 选区 as the village."""
+    """Return a deputy's electoral district (选区), or else the deputy's village."""
     return str(record.row.district or record.row.person.village or "")
 
 
@@ -234,12 +235,12 @@ def _is_of_higher_congress(record: ListedRecord, _: CellWording) -> Cell:
 
 
 def _cosponsored(record: ListedRecord, showing: CellWording) -> Cell:
-    """An office that records no 附议代表 at all does not know the number."""
+    """Return how many suggestions a deputy co-signed; None if the office records no 附议代表."""
     return showing.cosponsored[record.row.person_id] if showing.cosponsored else None
 
 
 def _has_day(name: str, record: ListedRecord, _: CellWording) -> Cell:
-    """Without the day it may have happened unrecorded, if a later step is there."""
+    """Return 是 if the date `name` is recorded, else 否; None if only a later step is recorded."""
     row = record.row
     is_unclear = name != "concluded_on" and (row.result_class or row.concluded_on)
     return "是" if getattr(row, name) else None if is_unclear else "否"

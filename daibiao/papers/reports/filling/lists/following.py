@@ -28,13 +28,13 @@ _FOLLOWED = UndoableAction(words="已按台账更新了表里的各行", is_auto
 
 
 def follow_lists(report: Report, by: Author) -> None:
-    """Write the lists again if their records have changed. Raises DraftConflict, TooManyRows."""
+    """Regenerate and save a report's lists if outdated. Raises DraftConflict, TooManyRows."""
     if report.lists:
         store_lists(report, report.version, load_lists(report.lists), by, _FOLLOWED)
 
 
 def revise_lists(report: Report) -> None:
-    """Do the same to the instance, and store nothing. Raises TooManyRows."""
+    """Regenerate a report's lists in memory, without saving. Raises TooManyRows."""
     if report.lists:
         draft, report.lists = _written(report, load_lists(report.lists))
         if draft != draft_of_report(report):
@@ -52,7 +52,7 @@ def _written(report: Report, lists: Sequence[ListSettings]) -> tuple[Draft, list
 
 @dataclass(frozen=True)
 class ListDrift:
-    """How many rows of the list under the paragraph `header` the records now give otherwise."""
+    """How many rows of the list under paragraph `header` the current records would change."""
 
     header: int
     added: int
@@ -86,9 +86,9 @@ def find_list_drifts(report: Report) -> list[ListDrift]:
 def _cells_by_record(
     draft: Draft, rows: Sequence[int], settings: ListSettings
 ) -> dict[str, list[str]]:
-    """Return the texts of each row but its serial number, which a row before it may move.
+    """Return each row's cell texts by record code, without the serial number, which may shift.
 
-    A row that the form has named is known by its position.
+    Rows that the form itself names are keyed by position.
     """
     cells = {}
     for position, row in enumerate(draft.paragraphs[index] for index in rows):
@@ -106,7 +106,7 @@ def store_lists(
     by: Author,
     action: UndoableAction | None,
 ) -> None:
-    """Store these settings, and the text that they give. Raises DraftConflict, TooManyRows.
+    """Save list settings and the rows that they generate. Raises DraftConflict, TooManyRows.
 
     Without an `action` to undo, it raises Refused rather than drop a row with typed words.
     """

@@ -64,7 +64,7 @@ _COUNTS = lazy_re("[（(](?:[人户场]次|[个次件条起户期份项])[）)]"
 
 @dataclass(frozen=True)
 class HeadingReader:
-    """Reads the headings of a list of one register, whose reader may see these `columns`."""
+    """Matches a list's headings to one register's counts, or its `columns` visible to the user."""
 
     listed: ListedRegister
     columns: Mapping[str, ListColumn]
@@ -73,7 +73,7 @@ class HeadingReader:
     only_offered: frozenset[str] = frozenset()
 
     def own_link(self, headings: Sequence[str]) -> str:
-        """Return the link of a heading that is wholly a column's name, or one of its choices."""
+        """Return the source for a heading that is exactly a column's name or choice, or OPEN."""
         if not headings or not all(map(_HARMLESS.fullmatch, _BRACKETS.findall("".join(headings)))):
             return OPEN
         *upper, last = map(bare_label, headings)
@@ -87,7 +87,7 @@ class HeadingReader:
         return tick or self._tick_as_in_a_title(last)
 
     def link(self, headings: Sequence[str]) -> str:
-        """Return the link that the headings settle, or OPEN."""
+        """Return the source that a column's headings clearly ask for, or OPEN if unclear."""
         last = bare_label("".join(headings[-1:]))
         if not headings or _NOT_FILLED.fullmatch(last):
             return NOTHING
@@ -136,7 +136,10 @@ class HeadingReader:
         return ""
 
     def _column_under(self, upper: str, words: str) -> str:
-        """Return 代表人数 for 代表 under 参训人数, and that heading's own column for its 小计."""
+        """Return the key of the number column for a subheading, or "".
+
+        代表 under 参训人数 is 代表人数; 小计 is the upper heading's own column.
+        """
         if words in _SUMS:
             name = self._column_called(upper)
             return name if name and self.columns[name].is_number else ""
@@ -145,7 +148,7 @@ class HeadingReader:
         return numbers[0] if len(numbers) == 1 else ""
 
     def _tick_as_in_a_title(self, words: str) -> str:
-        """Return the tick of a yes or no for the words by which a title chooses those rows."""
+        """Return the √ link of a yes/no column whose title filter has these words, or OPEN."""
         for pattern, key, values in wordings_of_conditions(self.listed):
             answers = self.columns[key].answers if key in self.columns else {}
             if values[0] in answers and lazy_re(pattern).fullmatch(words):
@@ -153,7 +156,7 @@ class HeadingReader:
         return OPEN
 
     def _tick(self, upper: str, words: str, *, is_grouped: bool) -> str:
-        """Return the link of a column that is ticked for one choice: A类 under 办理结果."""
+        """Return the link of a column with a √ for one choice (A类 under 办理结果), or OPEN."""
         names = [upper] if upper else [*self.columns] if is_grouped else []
         fitting = [
             f"{TICK}{name}={choice}"
@@ -172,7 +175,7 @@ class HeadingReader:
         return [WHETHER + link for link in ([tick] if tick else self._counts([words]))]
 
     def _has_word_of(self, link: str, headings: Sequence[str]) -> bool:
-        """Whether a count shares a word with the column's own heading, and not only its group's."""
+        """Whether a count's name shares a word with the lowest heading, if that is informative."""
         labels, _ = split_time(headings, self.frame)
         if not (labels and is_informative(bare_label(labels[-1]))):
             return True
@@ -209,7 +212,7 @@ class HeadingReader:
         return OF_A_DEPUTY.get(code, code) if is_deputy else code
 
     def _worded(self, heading: str) -> list[str]:
-        """Return the figures of a known wording, unless the heading asks for another unit."""
+        """Return the figure codes that `wordings.tsv` has for a heading, if their unit fits."""
         match = _WITH_UNIT.fullmatch(heading)
         links = figures_worded(self.listed.slug, match["words"]) if match else []
         unit = (match["bracketed"] or match["trailing"] or "") if match else ""
@@ -246,7 +249,7 @@ def _likeness(heading: str, labels: Sequence[str]) -> float:
 
 
 def link_name(link: str, columns: Mapping[str, ListColumn], rows: SubjectKind | None = None) -> str:
-    """Return what a person calls a link in a list of such `rows`; "" for OPEN."""
+    """Return a column source's display name in a list of such `rows`; "" for OPEN."""
     if link.startswith(WHETHER):
         name = link_name(link.removeprefix(WHETHER), columns, rows)
         if link.startswith(WHETHER + FIGURE):

@@ -28,7 +28,7 @@ def continues(shape: ListShape, last_page: ListShape, text: str) -> bool:
 
 
 def without_side_label(shape: ListShape, joins: Mapping[int, str]) -> tuple[ListShape, str]:
-    """Return the shape with its rows as spare ones, and the label that is merged down their side.
+    """Split off a label merged down a list's first column; return the empty-row shape and it.
 
     Any other shape is returned as it is, with "". `joins` are the merged cells by their offsets.
     """

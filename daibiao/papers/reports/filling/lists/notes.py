@@ -37,7 +37,10 @@ def note_below(text: str, offset: int) -> str:
 
 
 def with_note(settings: ListSettings, note: str) -> ListSettings:
-    """Return the settings with the columns and rows that the note speaks of only offered."""
+    """Return the settings with what a form's footnote affects left for the clerk to confirm.
+
+    Columns that it defines are unlinked, and rows that it restricts become unconfirmed.
+    """
     clauses = _CLAUSE_END.split(note)
     links = tuple(
         OPEN

@@ -23,7 +23,7 @@ _TELEPHONE = lazy_re(r"\d[\d -]{3,}\d")
 
 
 def hidden_cells(report: Report, draft: Draft, reader: Reader) -> set[str]:
-    """Return the names and numbers to mask in the draft, also once it has followed the records."""
+    """Return the names and phones to mask for the reader, from list cells and their records."""
     found: set[str] = set()
     if reader.sees_everything:
         return found
@@ -43,7 +43,7 @@ def _hidden_columns(settings: ListSettings, reader: Reader) -> Iterator[tuple[in
 
 
 def _written(draft: Draft, settings: ListSettings, column: int) -> Iterator[str]:
-    """Yield the column of every table that has the list's header, since two may share one."""
+    """Yield the column's cell texts in every table with the list's header; two may share one."""
     header = find_header(draft, settings.header)
     while header is not None:
         for row in rows_below(draft, header, has_total_above=settings.has_total_above):

@@ -58,10 +58,9 @@ _OF_ANY_PERSON = frozenset(
 
 @dataclass(frozen=True)
 class FoundList:
-    """`shape` is that of its first page.
+    """A list found in a form: the `shape` of its first page, and its proposed `settings`.
 
-    `own_rows` has for each page the rows that the form has named, and its total, as a paper words
-    them.
+    `own_rows` has, for each page, the rows that the form prints itself, including its total.
     """
 
     shape: ListShape
@@ -80,7 +79,7 @@ class FoundList:
 
 @dataclass(frozen=True)
 class FormLists:
-    """The lists of a form, and its `text` and `structure` without their rows, at the same offsets.
+    """A form's lists, and its `text` and `structure` with their rows blanked, offsets kept.
 
     The rest of the form is filled like any template, and does not have to read those rows.
     """
@@ -91,7 +90,7 @@ class FormLists:
 
 
 def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> FormLists:
-    """Return the lists of a text that was read with its blanks. A county's paper has none."""
+    """Find the tables of a form that list records; none for a county's or one event's paper."""
     town, found, pages = scope.town, list[FoundList](), list[ListShape]()
     if town is None or scope.is_of_event:
         return FormLists(text, structure)
@@ -128,7 +127,7 @@ def heading_reader(
 
 
 def propose_links(reader: HeadingReader, headings: Sequence[Sequence[str]]) -> tuple[str, ...]:
-    """Return each column's link. Two headings that seem to ask for the same are not both right."""
+    """Return each column's source; a second heading for the same record column is left OPEN."""
     links = [*map(reader.link, headings)]
     return tuple(
         OPEN if link.startswith(COLUMN) and link in links[:at] else link
@@ -144,13 +143,13 @@ class _ShapeReader:
         self.title = title_among(shape.above)
 
     def settings(self, side_label: str = "") -> ListSettings | None:
-        """Return None for a table that lists no records."""
+        """Return the proposed settings for the table, or None if it lists no records."""
         if self.shape.is_typed:
             return next(self._of_typed_names(), None)
         return next(self._of_spare_rows(side_label), None)
 
     def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:
-        """Return each register, how many headings are its own, and if the title names it."""
+        """Return (reader, matching headings, is in the title) for each register, best first."""
         ranked = []
         for listed in (one for one in listed_registers().values() if one.slug != EVENTS):
             reader = heading_reader(listed, self.scope, self.by, self.title)
@@ -163,7 +162,7 @@ class _ShapeReader:
         return [one for _, one in sorted(ranked, key=lambda pair: pair[0], reverse=True)]
 
     def _of_spare_rows(self, side_label: str) -> Iterator[ListSettings]:
-        """A side label may choose rows, as the words of the title do."""
+        """Yield the settings for a table of empty rows, filtered by its title and side label."""
         reader, own, is_named = self._ranked()[0]
         listed, settings = reader.listed, self._settings(reader, side_label)
         has_name = any(COLUMN + name in settings.links for name in naming_columns(listed))
@@ -192,13 +191,16 @@ class _ShapeReader:
         return self.scope.register_slug == SubjectKind.HOME.register_slug
 
     def _of_all_events(self, side_label: str) -> ListSettings:
-        """A home's 活动 include its reception days in most forms, so these rows are offered."""
+        """Return unconfirmed settings that list events of all kinds.
+
+        In most forms, the 活动 of a deputies' home include its reception days.
+        """
         reader = heading_reader(listed_registers()[EVENTS], self.scope, self.by, self.title)
         settings = self._settings(reader, side_label)
         return settings.changed(is_settled=False, spare_rows=len(self.shape.rows))
 
     def _lists_relatives(self, listed: ListedRegister) -> bool:
-        """Return whether these are people on one person's card, and so no list of deputies."""
+        """Return whether the table lists relatives in a personal form, and so not deputies."""
         cells = (cell for table in form_cells(self.text) for cell in table)
         own = (cell for cell in cells if self.shape.start <= cell.start <= self.shape.end)
         return listed.slug == DEPUTIES and any(cell.is_of_relative for cell in own)
@@ -238,7 +240,7 @@ class _ShapeReader:
         return [at for at in typed if settings.links[at] != SERIAL]
 
     def _has_only_names(self, settings: ListSettings) -> bool:
-        """A table with written counts is checked or renewed cell by cell instead."""
+        """Whether no count is filled in yet; a table with counts is handled cell by cell."""
         return not any(
             is_number(cell.text) and not is_blank_cell(cell.text)
             for row in self.shape.rows
@@ -247,7 +249,7 @@ class _ShapeReader:
         )
 
     def _names_records(self, settings: ListSettings) -> bool:
-        """Whether at least half of the rows name a record, and none names one twice."""
+        """Whether at least half of the rows name a record, and most of the names are distinct."""
         column = settings.name_column or 0
         names = [bare_name(row[column].text) for row in self.shape.rows if row[column:]]
         if len({*names}) < len(self.shape.rows) / 2 + 0.5:
@@ -256,7 +258,10 @@ class _ShapeReader:
         return 2 * sum(name in known for name in names) >= len(self.shape.rows)
 
     def _settings(self, reader: HeadingReader, side_label: str = "") -> ListSettings:
-        """A column without any blank holds a formula or the form's own words."""
+        """Return the table's settings for one register; an unmatched column without blanks stays.
+
+        Such a column holds a formula or the form's own words.
+        """
         links, rows = propose_links(reader, self.shape.headings), self.shape.rows
         links = (NOTHING, *links[1:]) if side_label else links
         asked = {at for row in rows for at, cell in enumerate(row) if is_blank_cell(cell.text)}

@@ -25,9 +25,10 @@ Conditions = Mapping[str, Sequence[str]]
 
 @dataclass(frozen=True)
 class ListedRecord:
-    """`key` is counted from the town's. `owner` is whom figures are counted for in its row.
+    """One record in a list; `key` is its primary key minus its town's.
 
-    For a deputy, `row` is a seat, and `seats` are all that the person holds.
+    `owner` is whom the figures in its row are counted for. For a deputy, `row` is a seat, and
+    `seats` are all that the person holds.
     """
 
     key: int
@@ -38,7 +39,7 @@ class ListedRecord:
 
 @dataclass(frozen=True)
 class EventRow:
-    """An event as the row of any of its registers, for the columns that these share."""
+    """Wraps an event like a register's row, so that the shared columns can read it."""
 
     event: Event
 
@@ -79,7 +80,7 @@ def _is_of_a_homes_events(listed: ListedRegister, scope: ReportScope) -> bool:
 def load_records(
     listed: ListedRegister, conditions: Conditions, scope: ReportScope, town: Township
 ) -> list[ListedRecord]:
-    """Return them in their register's order; one more than MAX_LISTED_ROWS at the most."""
+    """Return a list's records as of the cut-off day, in register order, up to the limit plus 1."""
     selected, register = selected_rows(listed, conditions, scope), listed.register
     if listed.slug == EVENTS:
         events = selected.select_related("home").order_by("held_on", "pk")[: MAX_LISTED_ROWS + 1]
@@ -100,7 +101,7 @@ def load_records(
 
 
 def _deputies(seats: Iterable[Any], listed: ListedRegister, town: Township) -> list[ListedRecord]:
-    """Return each person once, by the town's own seat if any, in the order of districts."""
+    """Return one record for each person, preferring the township seat, sorted by district."""
     by_person: dict[int, list[Any]] = {}
     for seat in sorted(seats, key=lambda one: (one.level != Level.TOWNSHIP, one.pk)):
         by_person.setdefault(seat.person_id - town.pk, []).append(seat)
@@ -120,7 +121,7 @@ def bare_name(words: str) -> str:
 
 
 def index_by_name(named: Iterable[tuple[ListedRecord, Iterable[str]]]) -> dict[str, ListedRecord]:
-    """Return the records by each of their names. A name that two bear is nobody's."""
+    """Return the records by each of their names, omitting names that several share."""
     pairs = [(name, record) for record, names in named for name in {*map(bare_name, names)} - {""}]
     bearers = Counter(name for name, _ in pairs)
     return {name: record for name, record in pairs if bearers[name] == 1}

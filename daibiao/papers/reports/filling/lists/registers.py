@@ -32,7 +32,7 @@ _ROWS = {DEPUTIES: "一名代表", "groups": "一个代表小组", "suggestions"
 
 @dataclass(frozen=True, eq=False)
 class ListedRegister:
-    """Its rows are those of `source` for which `where` holds. `query` has their conditions."""
+    """A kind of listable record: the rows of `source` that meet `where`; `query` filters them."""
 
     slug: str
     name: str
@@ -66,7 +66,7 @@ class ListedRegister:
 
     @cached_property
     def title_words(self) -> list[str]:
-        """The words of a title that say no more than that it lists these rows, longest first."""
+        """The words of a list's title that name this register but filter nothing, longest first."""
         own = _KIND_OF_BOOK.sub("", self.name)
         return sorted(
             {own, *wordings_of(self.slug, "")} - {_OTHER_WORDS}, key=lambda word: (-len(word), word)
@@ -74,7 +74,7 @@ class ListedRegister:
 
     @cached_property
     def nouns(self) -> list[str]:
-        """The words that name it; a heading may begin with one, as 建议标题 does."""
+        """The words for this register's records; a heading may begin with one: 建议标题."""
         words = wordings_of(self.slug, "")
         named = words[: words.index(_OTHER_WORDS)] if _OTHER_WORDS in words else words
         return [_KIND_OF_BOOK.sub("", self.name), *named]
@@ -82,7 +82,7 @@ class ListedRegister:
 
 @cache
 def listed_registers() -> dict[str, ListedRegister]:
-    """Return them by slug, in the order of the registers."""
+    """Return all that a form can list, by slug: the registers, villages and mixed events."""
     queries = {one.register.slug: one for one in QUERY_REGISTERS.values() if not one.part_name}
     listed = [_listed(register, queries.get(register.slug)) for register in REGISTERS]
     villages = require_figure("villages.total")
@@ -129,12 +129,12 @@ def _listed(register: Register, query: QueryRegister | None) -> ListedRegister:
 
 
 def wordings_of(slug: str, column: str) -> list[str]:
-    """Return what forms call a column besides its headings; for "", the words of their titles."""
+    """Return the other headings that forms use for a column; for "", the words of their titles."""
     return _wordings().get((slug, column), [])
 
 
 def figures_worded(slug: str, words: str) -> list[str]:
-    """Return the links of the counts that forms call so in a list of this register."""
+    """Return the links of the figures that a list of this register heads with `words`."""
     rows = _wordings().items()
     return [link for (own, link), known in rows if own == slug and ":" in link and words in known]
 

@@ -42,9 +42,9 @@ Pair = tuple[ListedRecord | None, Row]
 
 @dataclass(frozen=True)
 class WrittenList:
-    """A list as it stands on its `pages` of a draft.
+    """A list as written into a draft, with its `pages` and the `records` of its rows.
 
-    `records` are those of its rows, and `not_found` the typed names that are no record's, by row.
+    `not_found` are the typed names that match no record, by row.
     """
 
     settings: ListSettings
@@ -55,18 +55,18 @@ class WrittenList:
 
     @property
     def rows(self) -> list[int]:
-        """The paragraphs of its rows."""
+        """The paragraph indexes of the list's rows."""
         return rows_of_pages(self.pages)
 
     @property
     def added_rows(self) -> int:
-        """How many rows the form's file gets beyond its own."""
+        """How many more rows the list has than the form provides."""
         is_typed = self.settings.name_column is not None
         return 0 if is_typed else max(0, len(self.rows) - self.settings.spare_rows)
 
 
 def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
-    """Return the draft of a form with its named rows and its totals back under their headings."""
+    """Return the draft with the form's preprinted rows and totals put back under each header."""
     start = 0
     for one in found:
         for own_rows in one.own_rows:
@@ -138,7 +138,7 @@ class _ListWriter:
         return draft, written
 
     def _with_side_label(self, rows: Sequence[Row]) -> Sequence[Row]:
-        """The label is merged down all rows of a page, and keeps one even without a record."""
+        """Return a page's rows with any side label merged down them, even if there is no record."""
         if not self.settings.side_label:
             return rows
         first, *others = rows or [self._cells_of(None)]
@@ -167,7 +167,7 @@ class _ListWriter:
         return [*zip(records, rows, strict=True)], unknown
 
     def _selected(self, old: Sequence[Paragraph]) -> tuple[list[Pair], dict[int, str]]:
-        """Return each record with its row so far unless that was deleted, then the added rows."""
+        """Return (record, old cells) for each undeleted record, then hand-added rows; and {}."""
         present = {code: row for row in old if (code := code_of_row(row))}
         deleted = {*self.settings.listed} - present.keys() if present else set()
         records = self.cells.in_order() if self.settings.is_settled else []
@@ -208,7 +208,7 @@ class _ListWriter:
             yield row
 
     def _with_open_places(self, rows: list[Row], pairs: Sequence[Pair]) -> list[Row]:
-        """Give each unlinked column one blank, and one to a list whose rows are only offered."""
+        """Return the rows with a blank in each unlinked column, or one for an unconfirmed list."""
         links = self.settings.links
         if not self.settings.is_settled:
             first = next((at for at, link in enumerate(links) if link not in {SERIAL, NOTHING}), 0)

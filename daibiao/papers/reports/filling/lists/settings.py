@@ -26,19 +26,19 @@ def rows_of_pages(pages: Iterable[ListPage]) -> list[int]:
 
 
 class ListSettings(BaseModel):
-    """`links` has one link for each of the `headings`; a person linked the `chosen` columns.
+    """How one list of a form is filled: its register, filters, order and column sources.
 
+    `links` has a source for each of the `headings`; a person picked those of the `chosen` columns.
     `header` finds the list in its paper. `conditions` are the accepted values by the key of a
-    query's column. Rows that are not `is_settled` are only offered: there are none, nothing names
+    query's column. Without `is_settled` the rows await confirmation: there are none, nothing names
     their register, or the title or the form's `note` has `unread` words.
 
-    With a `name_column` the form has named its rows, and each finds its record. Otherwise it had so
-    many `spare_rows`. `merged` are the columns that their left neighbour covers. `listed` are the
-    codes of the records when the rows were last written, `counted` the columns that held counts
-    then, and `digest` is of all that they said.
-
-    A list that goes on under like headings has the `page_rows` of each page but the last. Its
-    first column may be one `side_label`, and `money_unit` is what stands above it as 单位：万元.
+    With a `name_column` the form names its rows, and each is matched to its record. Otherwise it
+    had `spare_rows` empty ones. `merged` are the columns that their left neighbour covers. `listed`
+    are the codes of the records when the rows were last written, `counted` the columns that held
+    counts then, and `digest` a hash of their content. A list on several pages has the `page_rows`
+    of each but the last. Its first column may be one `side_label`, and `money_unit` is from
+    单位：万元 above it.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -80,12 +80,12 @@ class ListSettings(BaseModel):
         return heading if "元" in heading else heading + self.money_unit
 
     def is_linkable(self, column: int) -> bool:
-        """Whether a column can get a link; the form's own names and its side label cannot."""
+        """Whether a column can be filled from records; not the name column or a side label."""
         is_own = column == self.name_column or (column == 0 and self.side_label)
         return column in range(len(self.links)) and bool(self.headings[column]) and not is_own
 
     def pages_in(self, draft: Draft, start: int = 0) -> list[ListPage]:
-        """Return the list's pages from the paragraph `start` on; none if it was deleted."""
+        """Return where each page of the list is, from paragraph `start` on; [] if deleted."""
         pages: list[ListPage] = []
         while len(pages) <= len(self.page_rows):
             header = find_header(draft, self.header, start)

@@ -31,7 +31,7 @@ Address = tuple[str, str]  # sheet and place
 
 
 def read_stored_sheet(report: Report) -> None:
-    """Give the instance its workbook's text, filled from `sheet_cells`, which is then emptied.
+    """Set a migrated Excel form's text in memory from its workbook, and clear `sheet_cells`.
 
     A workbook that is lost or unreadable leaves the paper as it is, to be tried again.
     """
@@ -57,7 +57,7 @@ def read_stored_sheet(report: Report) -> None:
 
 
 def _take_period_of_title(report: Report, text: str) -> None:
-    """Without typed numbers a form had no period of its own, and was filled for its title's."""
+    """Set a migrated form's period from its title; without typed numbers it stored none."""
     named = period_of_form(text)
     year = named.year or report.year
     period = named.part_of(year) or (report.township and period_of(report.township, year))
@@ -77,7 +77,10 @@ def _cell_spans(package: bytes) -> Iterator[tuple[Address, tuple[int, int]]]:
 def _fillings(
     report: Report, spans: Mapping[Address, tuple[int, int]], draft: Draft
 ) -> Iterator[tuple[tuple[int, int], Sequence[Piece]]]:
-    """A typed number stands above a link, and a total that is not known stays a blank."""
+    """Yield (span, pieces) for the town's name and each cell with a typed or linked number.
+
+    A typed number overrides a link, and a total that is not known stays a blank.
+    """
     typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]

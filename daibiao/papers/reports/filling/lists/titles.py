@@ -50,7 +50,7 @@ _CONDITIONS = {
 
 @dataclass(frozen=True)
 class TitleReading:
-    """The `conditions` that a title names. Its `unread` words may choose rows in another way."""
+    """The filters that a list's title names, and its `unread` words, which may be others."""
 
     conditions: dict[str, tuple[str, ...]]
     unread: str
@@ -70,7 +70,7 @@ def bare_title(title: str) -> str:
 
 
 def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> TitleReading:
-    """`names` are those of the paper's own place and subject, which choose no rows."""
+    """Parse a list's title into row filters, ignoring the paper's own place and subject `names`."""
     words = bare_title(title)
     for name in filter(None, names):
         words = words.replace(name, "　")
@@ -100,7 +100,7 @@ def measure_in_title(title: str, listed: ListedRegister) -> str:
 
 
 def _without_level(words: str) -> tuple[str, tuple[str, ...]]:
-    """A town's roster is of its own deputies, unless it says otherwise."""
+    """Return a roster's title without its level words, and those levels; township by default."""
     if "乡镇" in words and "两级" not in words:
         words = words.replace("乡镇", "　")
     for pattern, levels in _LEVELS:
@@ -112,7 +112,7 @@ def _without_level(words: str) -> tuple[str, tuple[str, ...]]:
 
 
 def wordings_of_conditions(listed: ListedRegister) -> Iterator[tuple[str, str, tuple[str, ...]]]:
-    """Yield each pattern by which a title chooses rows, with its column's key and its values."""
+    """Yield (pattern, column key, values) for each phrase in a title that filters the rows."""
     yield from _CONDITIONS.get(listed.slug, ())
     own = "".join(listed.title_words)
     for key, column in listed.conditions.items():

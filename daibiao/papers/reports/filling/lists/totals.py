@@ -34,9 +34,9 @@ _OF_ALL_PAGES = "总"
 
 
 def with_totals(draft: Draft, pages: Sequence[ListPage], cells: ListCells) -> Draft:
-    """Return the draft with the list's totals as its rows add up; a typed one stays.
+    """Return the draft with the list's total rows recalculated; a typed total stays.
 
-    Where each page has a total, it is that page's, unless it is called 总计.
+    If several pages have a total, each sums its own page, unless it is called 总计.
     """
     found = [(page, _total_of(page, draft, cells)) for page in pages]
     totals = [(page, index) for page, index in found if index is not None]
@@ -51,7 +51,7 @@ def with_totals(draft: Draft, pages: Sequence[ListPage], cells: ListCells) -> Dr
 
 
 def _total_of(page: ListPage, draft: Draft, cells: ListCells) -> int | None:
-    """Return the paragraph of a page's total, if it has one."""
+    """Return the paragraph index of a page's total row, or None."""
     index = page.rows.start - 1 if cells.settings.has_total_above else page.rows.stop
     texts = draft.paragraphs[index].text.split("\t") if index < len(draft.paragraphs) else []
     is_total = is_total_row(texts) or any(map(names_total, texts))
@@ -86,7 +86,7 @@ def _unknown_total(at: int, cells: ListCells) -> CellPieces:
 
 
 def _column_sum(at: int, texts: Sequence[str], cells: ListCells) -> str:
-    """Return "" unless the column has a sum, and each row its number."""
+    """Return a column's sum or count of √ as text; "" if it is not summable or has a gap."""
     link = cells.settings.links[at]
     if link.startswith(TICK):
         return str(sum(map(bool, texts)))
