@@ -51,7 +51,7 @@ def _signature(by: Author) -> str:
 
 @transaction.atomic
 def add_remark(*, report: Report, paragraph: int, words: str, by: Author) -> None:
-    """Raises NotAllowed, DraftConflict."""
+    """Add a signed comment to a paragraph. Raises NotAllowed, DraftConflict."""
     text = mask_id_numbers(" ".join(words.split())) + _signature(by)
     identity = identity_of(text, str(paragraph), str(report.version))
     add_notes(report, [MarginNote(NoteKind.COMMENT, identity, paragraph, text)], by)
@@ -61,20 +61,20 @@ def add_remark(*, report: Report, paragraph: int, words: str, by: Author) -> Non
 
 
 def withdraw_remark(*, report: Report, identity: str, by: Author) -> None:
-    """Raises NotAllowed for all but its writer, DraftConflict."""
+    """Delete one's own open comment. Raises NotAllowed for any other, and DraftConflict."""
     if not any(one.identity == identity and is_own_remark(one, by) for one in open_remarks(report)):
         raise NotAllowed("只能删去自己写的、还没有处理的意见。")
     remove_note(report, identity, by)
 
 
 def ask_for_approval(*, report: Report, by: Author) -> None:
-    """Put the draft on the chairperson's desk. Raises NotAllowed."""
+    """Mark the report as waiting for the chairperson's review. Raises NotAllowed."""
     _take_step(report, ApprovalStep.ASKED, by)
 
 
 @transaction.atomic
 def decide_on(*, report: Report, version: int, step: ApprovalStep, words: str, by: Author) -> None:
-    """Agree to the version that was read, or return it, with `words` on the whole if there are any.
+    """Record the chairperson's approval or return of a report, with `words` as a comment.
 
     Raises NotAllowed, Refused.
     """
@@ -90,7 +90,7 @@ def decide_on(*, report: Report, version: int, step: ApprovalStep, words: str, b
 
 
 def describe_approval(report: Report) -> str:
-    """Say where the draft stands; empty if nobody was asked and nobody has read it."""
+    """Return the status of the chairperson's review as text; "" if none was begun."""
     if not report.approval:
         return ""
     if report.approval == ApprovalStep.ASKED:

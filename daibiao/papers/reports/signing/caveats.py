@@ -45,10 +45,10 @@ _IMPLAUSIBLE = (
 
 @dataclass(frozen=True)
 class SigningCaveat:
-    """One line of the dialog of signing. `sentences` are those that it affects.
+    """A warning that the signer must accept, with the `sentences` that it affects.
 
-    `confidential` are those of its names who asked for secrecy. That is for the clerk alone, so it
-    is no part of the message, which the edition keeps.
+    `confidential` are the people named in it who asked for secrecy. That is for the clerk alone, so
+    it is no part of the message, which the edition keeps.
     """
 
     message: str
@@ -58,7 +58,7 @@ class SigningCaveat:
 
     @property
     def identity(self) -> str:
-        """Changes with the counts in the message, so the clerk accepts only what she has read."""
+        """A digest of the message, so that an acceptance lapses when the message changes."""
         return identity_of(self.message)
 
 
@@ -91,7 +91,7 @@ def caveats_of(report: Report, review: DraftReview) -> list[SigningCaveat]:
 
 
 def missing_parts(report: Report, draft: Draft) -> str:
-    """Name the parts that the form asks for or the numbering skips; empty if none is missing."""
+    """Return a message on sections that the outline needs or the numbering skips, or ""."""
     parts = parts_in(report.form, BY_SLUG, draft.text)
     missing = ["".join(f"“{part.name}”" for part, is_there in parts if not is_there)]
     missing += (f"“{section.heading}”前面的部分" for section in after_gaps(sections_of(draft)))
@@ -100,7 +100,7 @@ def missing_parts(report: Report, draft: Draft) -> str:
 
 
 def _borrowed_words(review: DraftReview) -> Iterator[SigningCaveat]:
-    """Yield one for each time that has passed, and one for all that the records lack."""
+    """Yield a caveat for each outdated campaign or date, and one for all unrecorded words."""
     findings = [remark.finding for remark in review.borrowed]
     text, lacking = review.draft.text, [one.quote for one in findings if one.code != OUT_OF_DATE]
     for one in findings:
@@ -116,14 +116,17 @@ def _borrowed_words(review: DraftReview) -> Iterator[SigningCaveat]:
 
 
 def _missing_parts(report: Report, review: DraftReview) -> Iterator[SigningCaveat]:
-    """A person leaves a part out on purpose, and is only told. A model may have broken off."""
+    """Yield a caveat on missing sections if a model wrote text, as it may have been cut off.
+
+    A person leaves a section out on purpose.
+    """
     is_by_model = any(sentence.model for sentence in review.checked)
     if is_by_model and (missing := missing_parts(report, review.draft)):
         yield SigningCaveat(f"{missing}，大模型的答复可能不全")
 
 
 def _open_approval(report: Report) -> Iterator[SigningCaveat]:
-    """A reading that was begun since the last edition should end in 同意 to this very text."""
+    """Yield a caveat if a review begun since the last edition has not approved this version."""
     is_agreed = report.approval == ApprovalStep.AGREED and report.approval_version == report.version
     signed_since = report.editions.filter(version__gte=report.approval_version)
     if report.approval and not is_agreed and not signed_since.exists():
@@ -131,14 +134,14 @@ def _open_approval(report: Report) -> Iterator[SigningCaveat]:
 
 
 def _unplaced_remarks(report: Report) -> Iterator[SigningCaveat]:
-    """Yield what the second reader said without naming a sentence."""
+    """Yield a caveat for each remark of a reviewing model that names no sentence."""
     for remarks in report.second_readings.values_list("remarks", flat=True):
         if UNPLACED in remarks:
             yield SigningCaveat(f"复核的答复还要留意：{remarks[UNPLACED]}")
 
 
 def residents_of(draft: Draft, facts: ReportFacts) -> SigningCaveat | None:
-    """Return the residents whom the text names, confidential ones first; None if it names none."""
+    """Return a caveat that lists the residents named in the text; None if it names none."""
     names = facts.residents.named_in(draft.text)
     if not names:
         return None
@@ -154,7 +157,7 @@ def _sentences_naming(text: str, names: Collection[str]) -> tuple[str, ...]:
 
 
 def _partial_sums(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """Yield the townships that a county's sums lack, with the sentences that quote those sums."""
+    """Yield a caveat for each reason that a county's totals are incomplete, with its sentences."""
     chips = draft.chips if facts.scope.town is None else ()
     codes = [*dict.fromkeys(one.chip.code for one in chips if figure_of(one.chip.code))]
     facts.count_figures(codes)
@@ -167,7 +170,10 @@ def _partial_sums(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
 
 
 def _unwritten_rows(draft: Draft, scope: ReportScope) -> Iterator[SigningCaveat]:
-    """A paper on one event or deputy is told only of the registers that it quotes."""
+    """Yield caveats on imported rows and sheets that are not in the registers yet.
+
+    A paper on one event or deputy gets them only for the registers that it quotes.
+    """
     workbooks = LeftBook.objects.filter(
         batch__township__in=scope.towns, batch__year__range=scope.period.book_years, **OPEN
     )
@@ -185,7 +191,7 @@ def _unwritten_rows(draft: Draft, scope: ReportScope) -> Iterator[SigningCaveat]
 
 
 def _totals_of_another_period(facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """A paper takes the totals of nearly its period; only a person knows whether they hold."""
+    """Yield a caveat if hand-entered totals are for a period slightly unlike the paper's."""
     taken = [fact for code, fact in facts.stated.items() if code in BY_CODE]
     if not taken:
         return
@@ -204,7 +210,7 @@ def _totals_of_another_period(facts: ReportFacts) -> Iterator[SigningCaveat]:
 
 
 def _overtaken_totals(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """A later record has passed the confirmed total, so the count is only a lower bound again."""
+    """Yield a caveat for each confirmed total in the text that the records now exceed."""
     for code in sorted(facts.confirmed_totals - facts.stated.keys()):
         if facts.is_floor(code) and (sentences := _sentences(draft, code.__eq__)):
             figure = BY_CODE[code]
@@ -213,9 +219,10 @@ def _overtaken_totals(draft: Draft, facts: ReportFacts) -> Iterator[SigningCavea
 
 
 def _possible_names(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """A letter may accuse somebody whom no register knows, so only a person can tell.
+    """Yield a caveat on possible personal names that the text took from records' free text.
 
-    A case that was reworded is known by its facts, and the name may have outlived the rewording.
+    A letter may accuse somebody whom no register knows, so only a person can tell. A reworded
+    example is found by its facts, since the name may have survived the rewording.
     """
     chips = (placed.chip for placed in review.draft.chips)
     stories = [chip.text for chip in chips if (detail := detail_of(chip.code)) and detail.part]
@@ -233,7 +240,7 @@ def _possible_names(review: DraftReview, facts: ReportFacts) -> Iterator[Signing
 
 
 def _moved_follow_ups(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """Yield what has happened since the cut-off day to the follow-ups that the paper tells."""
+    """Yield a caveat if follow-up items in the paper have changed since the cut-off day."""
     scope, chips = facts.scope, [placed.chip for placed in review.draft.chips]
     cited = [fact for sentence in review.checked for fact in sentence.facts]
     has_totals = any(
@@ -268,7 +275,7 @@ def _sentences(draft: Draft, is_affected: Callable[[str], bool]) -> tuple[str, .
 
 
 def _implausible_figures(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """Yield at most one caveat for each figure that the paper gives."""
+    """Yield a caveat for each head count that seems too low beside a related figure."""
     unchecked = {placed.chip.code for placed in draft.chips}
     facts.count_figures(c for a, _, b, _ in _IMPLAUSIBLE if a in unchecked for c in (a, b))
     for code, is_implausible, other, relation in _IMPLAUSIBLE:

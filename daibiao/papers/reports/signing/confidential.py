@@ -43,7 +43,7 @@ def edition_for_others(edition: Edition) -> Draft:
 
 
 def withhold_confidential(draft: Draft, report: Report) -> Draft:
-    """Return a text of the report without the values that its confidential records no longer show.
+    """Return the draft with （已保密） for values that now-confidential records no longer show.
 
     A row that was written from the clerk's summary stays as it is.
     """

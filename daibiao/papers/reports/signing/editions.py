@@ -77,7 +77,7 @@ def digest(text: str) -> str:
 
 
 def seal(content: Mapping[str, Any]) -> str:
-    """A digest of all that an edition holds, whatever the order of its names."""
+    """Return the SHA-256 digest of an edition's content as JSON, independent of key order."""
     return digest(json.dumps(content, ensure_ascii=False, sort_keys=True, separators=(",", ":")))
 
 
@@ -103,7 +103,7 @@ def parse_ranges(ranges: str) -> Iterator[int]:
 
 @dataclass(frozen=True)
 class SignOffBlockers:
-    """What must be settled before a report can be signed off."""
+    """The counts of the problems that prevent a sign-off; true if there are any."""
 
     open: int  # places without a number, a name or a day
     changed: int  # chips whose figure the registers count otherwise by now
@@ -116,7 +116,7 @@ class SignOffBlockers:
 
 @dataclass(frozen=True)
 class FigureDrift:
-    """A frozen figure that the registers count otherwise now."""
+    """A signed figure with the different value that the registers give `now`."""
 
     figure: FrozenFigure
     now: str
@@ -124,7 +124,7 @@ class FigureDrift:
 
 @dataclass(frozen=True)
 class FrozenRows:
-    """The rows of a frozen figure beside those of today."""
+    """How a signed figure's rows changed since: keys added (`come`), `gone`, or a correction."""
 
     come: set[int]
     gone: set[int]
@@ -138,7 +138,7 @@ def sign_off_blockers(review: DraftReview) -> SignOffBlockers:
 
 
 def freeze_figures(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:
-    """Every figure that the text names, once, with its rows."""
+    """Return each figure linked in the text once, with its value and the rows counted."""
     codes = dict.fromkeys(p.chip.code for p in draft.chips if figure_of(p.chip.code))
     figures = [require_figure(code) for code in codes]
     counted, towns = chip_counts_of(place, period, figures), towns_of(place)
@@ -166,7 +166,7 @@ def with_sentence_facts(
 
 
 def signed_sentences(edition: Edition) -> list[dict[str, Any]]:
-    """Return what `with_sentence_facts` froze; an edition of an earlier release has nothing."""
+    """Return the sentences stored with their facts in an edition; [] for an earlier release's."""
     return [cited for paragraph in edition.paragraphs for cited in paragraph.get("cited", ())]
 
 
@@ -211,7 +211,7 @@ def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
 
 
 def _as_signed(given: Contribution, measure: Measure, offset: int) -> Contribution:
-    """Return a row's contribution with the keys in it as they were before the town joined."""
+    """Return a row's contribution with its keys as before the town's data was merged in."""
     if not offset or measure.how is Aggregation.SUM:
         return given
     if isinstance(given, int):
@@ -240,7 +240,7 @@ def dump_figures(figures: Iterable[FrozenFigure]) -> list[dict[str, Any]]:
 def changed_figures(
     before: Sequence[FrozenFigure], after: Sequence[FrozenFigure]
 ) -> Iterator[tuple[str, str, str, str]]:
-    """Name, unit, the value before and the value after; empty where an edition has not got it."""
+    """Yield (name, unit, old, new) for each figure that differs; "" where an edition lacks it."""
     old, new = ({figure.code: figure for figure in figures} for figures in (before, after))
     for code, figure in (old | new).items():
         was, now = (side[code].value if code in side else "" for side in (old, new))

@@ -26,10 +26,11 @@ from daibiao.text.prose.document import parse
 
 
 def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
-    """Remember the measure of each total that the clerk chose in the text that is being signed.
+    """Remember, for later papers, which figure the clerk chose for each phrase of a signed text.
 
-    A wording is forgotten instead if its measure would not give her choice back in this very text:
-    its rows then came from what she knows, and the measure alone would fill a wrong number.
+    A phrase is forgotten instead if the unfiltered figure would not reproduce the clerk's choice in
+    this text: the filter then came from the clerk's own knowledge, and a wrong number would be
+    filled in.
     """
     if report.township is None or not document_of(report).links:
         return
@@ -55,7 +56,7 @@ def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
 
 
 def _choices(reader: PaperReader, links: Links) -> Iterator[tuple[int, int, str]]:
-    """Yield the span of each value that the clerk linked by itself, and its total's code.
+    """Yield (start, end, figure code) for each value that the clerk linked individually.
 
     The code is "" for a calculation, a record's value, and a number that differs from its link.
     """
@@ -72,7 +73,7 @@ def _choices(reader: PaperReader, links: Links) -> Iterator[tuple[int, int, str]
 
 
 def _measure_for(phrase: str, code: str) -> str:
-    """Return what the phrase counts, or "".
+    """Return the unfiltered figure code to remember for a phrase linked to `code`, or "".
 
     Some figures are themselves a part of another. 收集意见□条 behind 接待日 is linked to the
     opinions of reception days, and by its own words counts all opinions.
@@ -87,7 +88,7 @@ def _measure_for(phrase: str, code: str) -> str:
 def _not_read_back(
     facts: ReportFacts, text: str, chosen: Mapping[int, str], measures: Mapping[str, str]
 ) -> Iterator[int]:
-    """Yield the offsets of the choices that the reader would not find by these measures."""
+    """Yield the offsets whose chosen figure would not be found again from `measures` alone."""
     remembered = {phrase: {code: ChoiceSource.OWN} for phrase, code in measures.items() if code}
     town = replace(town_setting(facts.scope, facts.town_names, text), remembered=remembered)
     for binding in name_figures(text, town, {at: code for at, code in chosen.items() if code}):

@@ -36,7 +36,7 @@ def unpublish(*, edition: Edition, by: Author) -> None:
 
 
 def published_reports(township: Township, today: date) -> QuerySet[Publication]:
-    """The town's own and its county's, the newest first."""
+    """Return the publications of a town and its county up to `today`, the newest first."""
     owned = Q(edition__report__township=township)
     if township.county_id:
         owned |= Q(edition__report__county=township.county_id)
@@ -50,7 +50,7 @@ def text_of_edition(edition: Edition) -> str:
 
 
 def public_name(edition: Edition) -> str:
-    """Return its name for a public list, which must open even while the tagger is missing."""
+    """Return an edition's name with residents masked; just 报告 if the name tagger is missing."""
     if not is_tagger_available():
         return "报告"
     return PublicText(edition.name, ResidentNames(edition.report.towns)).star(edition.name)

@@ -19,14 +19,14 @@ from daibiao.text.prose.document import parse
 
 @dataclass(frozen=True)
 class RepeatedShare:
-    """Only the share leaves this module: another town's text is not for this one to read."""
+    """How much of a paper repeats `against`; no text, as other towns' papers are private."""
 
     against: str
     percent: int
 
 
 def repetitions_of(report: Report) -> list[RepeatedShare]:
-    """Return one share for each comparison that has a paper of the same kind."""
+    """Return how much a report repeats its source, last year's paper and other towns' papers."""
     text, towns = prose_of(draft_of_report(report)), _other_towns_papers(report)
     compared = {
         "去年的同类文稿": _last_years_paper(report),
@@ -44,7 +44,7 @@ def _texts(reports: QuerySet[Report]) -> list[str]:
 
 
 def _last_years_paper(report: Report) -> list[str]:
-    """The one written here, or else the uploaded report if it is of that year."""
+    """Return [text] of last year's like report, or else of its uploaded template; or []."""
     earlier = reports_until(report.place, report.year - 1).filter(year=report.year - 1)
     same = [paper for paper in earlier if paper.form == report.form]
     # A paper written from an uploaded one has no form; only its period tells its kind.
@@ -63,7 +63,7 @@ def _last_years_paper(report: Report) -> list[str]:
 
 
 def _other_towns_papers(report: Report) -> list[str]:
-    """The paper that each town has edited last."""
+    """Return the text of each other town's last edited paper of this kind and year."""
     if report.township is None or report.township.county_id is None:
         return []
     papers = Report.objects.filter(

@@ -53,7 +53,7 @@ MAX_NOTE_CHARS = 200
 
 
 class NotReady(Refused):
-    """Something must be settled first."""
+    """The report still has blanks, errors, outdated values or unaccepted paragraphs."""
 
     def __init__(self, blockers: SignOffBlockers) -> None:
         reasons = [
@@ -77,7 +77,7 @@ class AlreadySigned(Refused):
 
 
 class NeedsAnother(Refused):
-    """The office asks for a second person."""
+    """The office requires a signer other than the last editor."""
 
     def __init__(self, editor: str) -> None:
         super().__init__(f"本单位规定定稿要两个人：{editor}最后改过正文，请另一个人看过再定稿。")
@@ -91,7 +91,7 @@ class NotAccepted(Refused):
 
 
 class NotConfirmed(Refused):
-    """The signer has not confirmed an edited sentence or a case."""
+    """The signer has not confirmed an edited sentence or a quoted example."""
 
     def __init__(self, sentences: int, cases: int) -> None:
         reasons = [
@@ -109,13 +109,13 @@ class NoReason(Refused):
 
 @dataclass(frozen=True, kw_only=True)
 class SignOff:
-    """`version` is the text that was read; `sources` say where each typed number comes from.
+    """The signer's submission for `version` of a report.
 
-    `source` is the origin of all typed numbers that have none of their own; `why` is what a
-    later edition corrects.
-    `accepted` holds the identities of the caveats, edits and cases that the signer has read.
-    `copies` are the papers for each deputy, group or home that are signed with it, by their names,
-    and `seen_copies` is the `digest_of_copies` that the signer was shown.
+    `sources` say where each typed number comes from, and `source` is the default for the rest.
+    `why` is what a later edition corrects. `accepted` holds the identities of the caveats, edits
+    and examples that the signer has read. `copies` are the papers for each deputy, group or home
+    that are signed with it, by name, and `seen_copies` is the `digest_of_copies` that the signer
+    was shown.
     """
 
     version: int
@@ -178,7 +178,7 @@ def digest_of_copies(copies: Sequence[tuple[str, Draft]]) -> str:
 
 
 def _signed_file(report: Report, edition: Edition) -> Attachment | None:
-    """Store the clerk's own file with the signed text, where it can carry that."""
+    """Store the report's original Word or Excel file with the signed text; None if impossible."""
     with suppress(CannotCarry, FileRejected):
         if content := filled_file(report, from_stored(edition.paragraphs)):
             return store_word_file(content)
@@ -220,7 +220,7 @@ def _edition_before(report: Report, version: int) -> Edition | None:
 
 
 def _confirmed_notes(review: DraftReview, request: SignOff) -> set[str]:
-    """Return the identities of the edits and cases. Raises NotConfirmed unless all are accepted."""
+    """Return the identities of edits and examples. Raises NotConfirmed if one is not accepted."""
     edits = {remark.identity for remark in review.reworded}
     cases = {case.identity for case in review.unseen_cases}
     unconfirmed = edits.difference(request.accepted), cases.difference(request.accepted)
@@ -240,7 +240,7 @@ def may_sign(signer: str, last_editor: str, required_signers: int) -> bool:
 
 
 def _required_signers(report: Report, today: date) -> int:
-    """How many people it takes; what a county has set for its townships holds for itself."""
+    """Return how many people a sign-off needs; a county uses the rule it set for its towns."""
     if isinstance(report.place, Township):
         return limits_of(report.place, today)[SIGNERS_LIMIT].number
     county_limit = set_by(report.place, today).get(SIGNERS_LIMIT)
@@ -283,7 +283,7 @@ def _findings(report: Report, review: DraftReview) -> list[dict[str, Any]]:
 
 
 def _authorship(review: DraftReview, by: Author) -> list[dict[str, str]]:
-    """Return, in the shape of a finding, who wrote what the program did not, and what read it."""
+    """Return an entry for `findings` on how many sentences a model or person wrote or reviewed."""
     if not review.checked:
         return []
     models = "、".join(dict.fromkeys(one.model for one in review.checked if one.model))
@@ -343,7 +343,7 @@ def _dump_typed(review: DraftReview, typed: Mapping[TypedNumber, str]) -> Iterat
 
 
 def _stated_sources(report: Report, review: DraftReview) -> Iterator[dict[str, str]]:
-    """A total that was stated for lack of a register is sealed with that origin."""
+    """Yield an entry for `Edition.typed` for each hand-entered total, naming who entered it."""
     facts = ReportFacts(ReportScope.of_report(report))
     for placed in review.stated:
         line = review.draft.paragraphs[placed.paragraph].text

@@ -14,10 +14,10 @@ _DATE_LINE = "issued_on"
 
 
 def dated_on(day: date, draft: Draft, report: Report) -> Draft:
-    """Return the draft with that day in the date line which the program or a model wrote.
+    """Return the draft with `day` in a date line that the program or a model wrote.
 
-    A person's date stays: one that was typed, told to the model, or came with a file. So does the
-    day of the event that a paper tells.
+    A person's date stays: one that was typed, given to the model, or came with a file. So does the
+    date of a paper on one event.
     """
     form = BY_SLUG.get(report.form)
     if not (report.is_described or (form and form.scope != "event")):

@@ -15,9 +15,9 @@ _ARTICLES = frozenset({"一个", "一项", "一条", "一份"})
 
 @dataclass(frozen=True, eq=False)
 class TypedNumber:
-    """A number with the words before and after it; `sentence` if the check found it unproved.
+    """A number without a figure, with the words around it and its checked `sentence`, if any.
 
-    One that `is_lent` came with a borrowed text, so nobody here has typed it.
+    `is_lent` means that it came with another office's text, so nobody here typed it.
     """
 
     place: OpenPlace
