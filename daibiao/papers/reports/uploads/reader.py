@@ -43,7 +43,7 @@ def without_contents(text: str) -> tuple[str, int]:
 
 
 def _find_tables(lines: Sequence[str]) -> Iterator[range]:
-    """Lines that lead to a page: below the word 目录, or named like headings further down."""
+    """Yield the line ranges of tables of contents: below 目录, or repeating later headings."""
     entries = [_ENTRY.fullmatch(line) if len(line) <= MAX_ENTRY_CHARS else None for line in lines]
     for is_entry, group in groupby(range(len(lines)), key=lambda at: entries[at] is not None):
         numbers = list(group)
@@ -70,7 +70,7 @@ def _strip_spaces(words: str) -> str:
 class UploadedReport:
     """A parsed upload. `pictures` is keyed by digest; `left_out` says what was lost and where.
 
-    One that `is_word_file`, or is an Excel form, can be given back filled and loses nothing.
+    `is_word_file`, also set for an Excel form, means that it can be given back filled with no loss.
     """
 
     text: str
@@ -84,7 +84,7 @@ class UploadedReport:
 
     @property
     def ending(self) -> str:
-        """That of the file which is given back filled."""
+        """The extension of the filled file that is given back: "xlsx" or "docx"."""
         return "xlsx" if is_workbook(self.package) else "docx"
 
     @property

@@ -25,7 +25,7 @@ def is_cleaned(finding: Finding) -> bool:
 def cleaning_edits(
     findings: Iterable[Finding], other_edits: Sequence[TextEdit]
 ) -> Iterator[TextEdit]:
-    """Markers cut out, ＼ between names set to 、 — not where another edit writes already."""
+    """Yield edits that delete copy debris, and turn ＼ between names into 、 if not yet edited."""
     for finding in findings:
         if is_cut_out(finding):
             yield TextEdit(start=finding.start, end=finding.end, text="")

@@ -81,9 +81,9 @@ class UnfilledPlace:
 
 @dataclass(frozen=True)
 class RenewedText:
-    """The new text, what was bound, what is open, what was found.
+    """A past report or template after updating, with its figures, open blanks and findings.
 
-    Offsets are those of `template`; `tidy` tells where they lie in the text as it was given.
+    Offsets are those of `template`; `tidy` maps them to the text as it was given.
     """
 
     tidy: Tidied
@@ -126,11 +126,11 @@ class RenewedText:
 
 @dataclass(frozen=True, kw_only=True)
 class RenewalOptions:
-    """What is to be done to a text besides filling its blanks.
+    """What to do to a text besides filling its blanks.
 
-    It `renews` the written years and numbers; None leaves that to the look of the text. Nothing is
-    cleaned out of one that `is_own_file`. `labelled` gives the edits of the blanks that a label
-    settles, such as 性别, and `chosen` are the figures that its cells had when it was last filled.
+    `renews` replaces written years and numbers too; None decides by the look of the text. With
+    `is_own_file`, no debris is cleaned out. `labelled` gives the edits of blanks that a label
+    explains, such as 性别, and `chosen` are the figures that its cells had when it was last filled.
     """
 
     renews: bool | None = None
@@ -149,9 +149,9 @@ def compose(
     settled: PriorBindings = NO_PRIOR_BINDINGS,
     job: RenewalOptions = ANY_TEXT,
 ) -> RenewedText:
-    """Renew the text of a past report.
+    """Update a past report's numbers, names and years, and mark what needs review.
 
-    `pictures` are the offsets of its pictures; `settled` holds the bindings that users made in it
+    `pictures` are the offsets of its pictures; `settled` holds the figures that users chose in it
     before.
     """
     tidy = tidy_text(past)
@@ -220,7 +220,7 @@ def compose(
 def _places_to_fill(
     template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
 ) -> tuple[list[TextEdit], tuple[NumberBinding, ...], list[NameBlank]]:
-    """Return the edits of the labelled blanks, and the other numbers and blanks for names."""
+    """Return the edits of labelled blanks, the other numbers to fill, and the name blanks."""
     labelled = [*job.labelled(template)]
     taken = {at for edit in labelled for at in range(edit.start, edit.end)}
     numbers = _numbers_to_fill(template, context, settled, job)
@@ -294,7 +294,7 @@ def is_of_another_year(text: str, year: int) -> bool:
 def _numbers_to_fill(
     template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
 ) -> tuple[NumberBinding, ...]:
-    """The numbers between a template's blanks are checked instead, unless it is another year's."""
+    """Return the numbers and blanks to replace; only the blanks if the text is not renewed."""
     bindings = bindings_of(template, context, settled)
     is_of_this_year = parse(template).reported_year(Basis.STATED) in {None, context.year}
     seems_template = is_template(template) and is_of_this_year and not settled.is_of_another_time
@@ -341,7 +341,7 @@ def _unchanged_years(template: str, year: int, moved: AbstractSet[int]) -> Itera
 
 
 def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> Iterator[TextEdit]:
-    """Last year's session, and its day, would be read out as this year's; another may be meant."""
+    """Yield edits that add 【待核】 to last year's session names and their dates."""
     for other in unmoved:
         if other.text.endswith("会议"):
             if day := day_before(template, other.start):

@@ -43,7 +43,7 @@ _A_HEAD = lazy_re("序号|件数|数量|类别|单位|合计")
 
 
 def find_dated_rows(text: str) -> Iterator[tuple[int, str, str]]:
-    """Yield (start, line, cue) for each such line."""
+    """Yield (start, line, cue) for each list item or table row that holds for one year only."""
     for match in _AN_ITEM.finditer(text):
         if not _A_HEAD.search(match[0]):
             yield match.start(), match[0], match["state"] or match["cell"]
@@ -56,7 +56,7 @@ def find_dated_rows(text: str) -> Iterator[tuple[int, str, str]]:
 
 
 def _rows_with_date(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tuple[int, str, str]]:
-    """Rows of what was done on a day: 第三次⇥3月10日⇥研究视察方案."""
+    """Yield (start, line, date) for rows on a dated event: 第三次⇥3月10日⇥研究视察方案."""
     for row in rows[1:]:
         line = _line_of(text, row)
         days = [cell for cell in row if _A_DAY.fullmatch(cell.text)]
@@ -70,7 +70,7 @@ def _rows_with_date(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tuple
 
 
 def _rows_with_status(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tuple[int, str, str]]:
-    """Rows that say how one matter stood: 路灯安装⇥否 under 是否完成."""
+    """Yield (start, line, cue) for rows with a matter's status: 路灯安装⇥否 under 是否完成."""
     for row in rows[1:]:
         for head, cell in zip(rows[0][1:], row[1:], strict=False):
             is_ticked = cell.text in _YES_OR_NO and _OF_THE_YEAR.search(head.text)
@@ -80,7 +80,7 @@ def _rows_with_status(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tup
 
 
 def _rows_with_remark(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tuple[int, str, str]]:
-    """Rows with free words about that year: 较往年明显增加 under 备注."""
+    """Yield (start, line, cue) for rows with a free-text remark: 较往年明显增加 under 备注."""
     for row in rows[1:]:
         for head, cell in zip(rows[0][1:], row[1:], strict=False):
             is_free = (
@@ -92,7 +92,7 @@ def _rows_with_remark(text: str, rows: Sequence[Sequence[Cell]]) -> Iterator[tup
 
 
 def _is_one_matter(heads: Sequence[Cell], row: Sequence[Cell]) -> bool:
-    """Neither a second row of headings (已办结⇥正在办理) nor a label before its count."""
+    """Whether a row is one matter with one status, not subheadings or a labelled count."""
     is_counted = any(_COUNTS.search(head.text) for head in heads)
     return not is_counted and sum(bool(_PROGRESS.fullmatch(cell.text)) for cell in row) == 1
 
@@ -102,7 +102,7 @@ def _line_of(text: str, row: Sequence[Cell]) -> str:
 
 
 def is_permanent_date(text: str, place: int) -> bool:
-    """Whether a cell begins there in a column like 建成时间, or behind such a label in its row."""
+    """Whether the cell at offset `place` has a lasting date, by a heading such as 建成时间."""
     return place in _permanent_date_offsets(text)
 
 

@@ -38,7 +38,7 @@ def find_doubts(
 def _villages_of_one_kind(
     text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
-    """One figure counts villages and communities together, so it cannot say either alone."""
+    """Return doubts by offset on counts of only villages or communities; the figure has both."""
     doubts = {}
     for slot in (binding.slot for binding in bindings if binding.figure == VILLAGES):
         counted = _KIND_OF_PLACE.match(text, slot.start)
@@ -53,7 +53,7 @@ def _villages_of_one_kind(
 
 
 def _people_of_households(text: str, bindings: Sequence[NumberBinding]) -> dict[int, str]:
-    """The second number of 4户15人 counts those who live there, and never deputies."""
+    """Return a doubt, by offset, for each 15人 of 4户15人 not matched to household members."""
     return {
         binding.slot.start: "这是各户的人口数，没有对上台账里的数"
         for binding in bindings
@@ -67,7 +67,10 @@ def _people_of_households(text: str, bindings: Sequence[NumberBinding]) -> dict[
 def _last_of_three_classes(
     text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
-    """Where replies have only three classes, 暂不能解决 is C, which means 列入计划 among four."""
+    """Return a doubt, by offset, for each class D count in a paragraph that omits class C.
+
+    Where replies have only three classes, 暂不能解决 is C, which means 列入计划 among four.
+    """
     class_c = context.values.get(CLASS_C) if any(b.figure == CLASS_D for b in bindings) else None
     if not (class_c and class_c.value):
         return {}

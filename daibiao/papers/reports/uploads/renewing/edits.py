@@ -8,8 +8,9 @@ UNCHECKED = "【待核】"
 
 @dataclass(frozen=True, kw_only=True)
 class TextEdit:
-    """`text` takes the place of `start:end`. `figure` names what was counted there, divided by
-    `per`; an open edit is a blank that nothing could fill, and `why` says so.
+    """A replacement of `start:end` by `text`, which may be the value of `figure` over `per`.
+
+    `is_open` means that it is left for the clerk to fill or confirm, and `why` gives the reason.
     """
 
     start: int

@@ -50,7 +50,7 @@ _OPENING_CHARS = 200
 
 
 def opening_edits(text: str, year: int, names: Names) -> Iterator[TextEdit]:
-    """Yield open edits for the document number, the dates, and a speaker not in the roster."""
+    """Yield edits that flag a past report's number, dates, and a speaker not in the roster."""
     old = parse(text).reported_year()
     if old is None or old == year:
         return
@@ -83,7 +83,7 @@ def opening_edits(text: str, year: int, names: Names) -> Iterator[TextEdit]:
 
 
 def _signed_on(text: str) -> Iterator[re.Match[str]]:
-    """Also where attachments or a 版记 follow."""
+    """Yield the match of each date line below a signature, even if attachments follow."""
     days = (_READ_OUT_ON.match(text, *line.span()) for line in _lines(text, Part.ISSUED_ON))
     return filter(None, days)
 

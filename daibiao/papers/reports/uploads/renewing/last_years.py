@@ -134,7 +134,7 @@ def end_of_account(text: str, outlook: int) -> int:
 
 
 def find_case(sentence: str) -> str:
-    """Return the words that make a sentence without numbers a single case, or ""."""
+    """Return the words that show a sentence without numbers to be about one incident, or ""."""
     if odd := _AN_ODD_YEAR.search(sentence):
         return odd[0]
     if len(sentence) < _MIN_SENTENCE_CHARS or re.search(r"\d(?!\d{0,3}年)|[xX×]", sentence):
@@ -151,9 +151,9 @@ def find_case(sentence: str) -> str:
 
 @dataclass(frozen=True)
 class DatedSentence:
-    """A sentence, with the cues (`named`) that tie it to one year.
+    """A sentence that holds for one year only, with the words that show it (`named`).
 
-    A month or a person alone is not `is_sure`: such a sentence passes if its numbers were
+    A month or a person alone does not make it `is_sure`: it then stays unmarked if its numbers were
     recounted.
     """
 
@@ -187,10 +187,10 @@ def find_dated_sentences(
     names: Names = NO_NAMES,
     moved_years: Sequence[TextEdit] = (),
 ) -> Iterator[DatedSentence]:
-    """The sentences of a past report that a report of `year` cannot take over unread.
+    """Yield the sentences and rows of a past report that may not hold for `year`.
 
-    `edits` are what is changed in it already, `names` those of the town's places and people.
-    A sentence with one of the `moved_years` is among them, whatever its words.
+    `edits` are what is changed in it already, `names` those of the town's places and people. A
+    sentence with one of the `moved_years` is always yielded.
     """
     writer = source_town_of(text, town)
     own, short = {town, writer}, short_name_pattern(writer, town)
@@ -255,7 +255,11 @@ def _detect_by_cues(
     own: Container[str | None],
     local_names: Iterable[tuple[str, bool]] = (),
 ) -> DatedSentence | None:
-    """`year` is the one that the sentence speaks of, `local_names` are the town's names in it."""
+    """Return the sentence as dated if it names a day, prize, person, campaign or place.
+
+    Otherwise None. `year` is the one that it is about, and `local_names` are the town's names in
+    it.
+    """
     named: dict[str, bool] = {}
     for pattern, is_sure in _patterns():
         for match in pattern.finditer(sentence):
@@ -282,12 +286,12 @@ def _detect_by_cues(
 
 
 def has_dated_cue(words: str, year: int, town: str) -> bool:
-    """Whether they name a day, a prize, a person or a campaign that is not of `year`."""
+    """Whether the words name a day, a prize, a person, or a campaign that is not of `year`."""
     return _detect_by_cues(0, words, year, {town}) is not None
 
 
 def _detect_continuation(start: int, sentence: str) -> DatedSentence | None:
-    """A sentence that says nothing without the marked one before it: 群众对此有意见."""
+    """Return the sentence as dated if it refers to the one before (群众对此有意见), or None."""
     if not _LOOKS_BACK.search(sentence):
         return None
     return DatedSentence(start, start + len(sentence), sentence, (GOES_ON,), is_sure=False)
@@ -323,7 +327,10 @@ def _detect_by_clause(
 
 
 def mark_edits(sentences: Iterable[DatedSentence]) -> Iterator[TextEdit]:
-    """The mark before the full stop: behind it the next sentence may begin with an edit."""
+    """Yield an edit that inserts the "last year's" mark before each sentence's full stop.
+
+    Behind the stop it could collide with an edit that begins the next sentence.
+    """
     for dated in sentences:
         sentence = dated.text.rstrip("。！？")
         # 他说：“一切顺利。” ends inside its quotation, 评为“示范家”。 behind it
@@ -342,7 +349,7 @@ def dated_findings(sentences: Iterable[DatedSentence]) -> Iterator[Finding]:
 def remaining_mark_findings(
     text: str, year: int, town: str, names: Names = NO_NAMES
 ) -> Iterator[Finding]:
-    """The sentences of a draft that still bear the mark."""
+    """Yield an error finding for each sentence or picture that is still marked as last year's."""
     checker = NameChecker(names if MARK in text else NO_NAMES, ())
     outlook = _outlook_start(text)
     if MARK not in text:

@@ -41,7 +41,10 @@ def _town_edit(text: str, blank: NameBlank, known: KnownNames) -> TextEdit:
 
 
 def _homes_edit(text: str, blank: NameBlank, known: KnownNames) -> TextEdit:
-    """As many names as there are blanks; the first is left out where the text already names it."""
+    """Return the edit that fills a list of blanks with as many names of deputies' homes.
+
+    The town-level home is left out if the preceding words mention 机关 or 政府.
+    """
     count = len(_PART.findall(blank.text))
     before = text[max(0, blank.start - 12) : blank.start]
     homes = list(known.homes)

@@ -50,7 +50,7 @@ _OF_ONE_SESSION = re.compile(r"@in=\d{1,2}(?![\d-])|@of=session")
 
 
 def bind_repeats(text: str, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
-    """Yield, for each back reference, a copy of the binding that it repeats."""
+    """Yield, for each back reference such as 上述22件, the figure of the number that it repeats."""
     taken = {binding.slot.start for binding in bindings}
     for match in _BACK_REFERENCE.finditer(text):
         start, end = match.span("at")
@@ -75,7 +75,7 @@ def _is_repeated(binding: NumberBinding, reference: re.Match[str]) -> bool:
 def bindings_of(
     template: str, context: ReportContext, settled: PriorBindings
 ) -> tuple[NumberBinding, ...]:
-    """Bind each number, preferring what users chose earlier to what its words suggest."""
+    """Return each number and blank with the figure it counts; users' earlier choices win."""
     bindings = context.figures_in(template)
     checked = [
         *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), context)
@@ -86,9 +86,10 @@ def bindings_of(
 
 
 def _between_readings(binding: NumberBinding, context: ReportContext) -> NumberBinding:
-    """Return a blank or an old number with its readings as offers, if their values differ.
+    """Return a number unfilled, with choices, if it may mean figures with different values.
 
-    Beside its counts, a rate is first their quotient: a reader will check it against them.
+    For a rate, the quotient of the counts beside it comes first: a reader will check it against
+    them.
     """
     is_to_fill = binding.is_either and (binding.slot.is_placeholder or context.frame.year is None)
     first = context.values.get(binding.best)
@@ -108,7 +109,7 @@ def _between_readings(binding: NumberBinding, context: ReportContext) -> NumberB
 
 
 def counts_nothing(template: str, binding: NumberBinding) -> bool:
-    """Whether it is part of a standing rule, of the notes below a form, or of 人手一份."""
+    """Whether a number is no count: it is in a standing rule, a form's footnote or 人手一份."""
     is_set_phrase = bool(binding.selection.part) and binding.slot.text.startswith("一")
     is_note = is_note_of_form(template, binding.slot.start) and not binding.slot.is_placeholder
     return is_set_phrase or is_note or is_standing_rule(template, binding.slot)
@@ -124,7 +125,7 @@ def _reject_doubted(
 
 
 def number_edit(binding: NumberBinding, context: ReportContext, template: str = "") -> TextEdit:
-    """The number as it is counted now, or the old one marked, with the reason.
+    """Return the edit that writes a number's current value, or flags it with the reason.
 
     With the `template`, a rate in a cell gets the % that its form lacks.
     """
@@ -170,7 +171,7 @@ def withholding_reason(binding: NumberBinding, context: ReportContext) -> str:
 
 
 def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
-    """Whether it counts months that have begun, of a figure that has rows in other months."""
+    """Whether a figure is for months that have begun, and is not 0 for the whole period."""
     match, period = _OF_MONTHS.fullmatch(counted.code), context.town.period
     whole = context.values.get(match["whole"]) if match else None
     if not (match and period and whole and whole.value):
@@ -179,7 +180,7 @@ def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
 
 
 def _only_answered_message(binding: NumberBinding, counted: FigureValue | None) -> str:
-    """Why 解决 is not filled from a figure with mere answers in it, unless it was chosen."""
+    """Return why 解决 is not filled from an unchosen figure that counts mere replies, or ""."""
     if counted is None or binding.is_chosen:
         return ""
     if binding.slot.verb not in _OVERSTATING_VERBS.get(base_of(counted.code), ()):
@@ -189,7 +190,7 @@ def _only_answered_message(binding: NumberBinding, counted: FigureValue | None) 
 
 
 def _which_session_message(slot: Slot, counted: FigureValue | None, context: ReportContext) -> str:
-    """Why people due cannot be filled in: 应到代表58名 is of one session, of several held."""
+    """Return why 应到代表58名 is not filled from the sum of several sessions, or ""."""
     if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
         return ""
     held = context.values.get("sessions.held")
@@ -199,7 +200,7 @@ def _which_session_message(slot: Slot, counted: FigureValue | None, context: Rep
 
 
 def is_doubtful_zero(counted: FigureValue, values: Values) -> bool:
-    """Return whether a part counts nothing, perhaps only because the records name it otherwise.
+    """Return whether a filtered figure may be 0 only because the records use other words.
 
     That is ruled out if each of its filters has rows in some other figure of its register, and for
     a query, which is unknown unless its names are in use and its columns are filled.

@@ -81,7 +81,7 @@ def _pairs(bindings: Sequence[NumberBinding], values: Values) -> Iterator[ValueP
 
 
 def _depends_on(binding: NumberBinding, doubted: NumberBinding | None) -> bool:
-    """Whether it is reckoned from that number, or is what became of it: 收集150个，解决140个."""
+    """Whether a number is derived from the doubted one or follows it: 收集150个，解决140个."""
     if doubted is None:
         return False
     return _is_derived(binding) or binding.slot.start > doubted.slot.start
@@ -93,7 +93,7 @@ def _is_derived(binding: NumberBinding) -> bool:
 
 
 def _sentence_and_direction(text: str, pair: ValuePair) -> tuple[int, bool]:
-    """Its sentence, and whether it grew: what narrowed one number there narrowed the others."""
+    """Return a number's sentence start and whether it grew, to group related outliers."""
     return parse(text).statement_start(pair.binding.slot.start), pair.now > pair.was
 
 

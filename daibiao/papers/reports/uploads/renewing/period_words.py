@@ -46,7 +46,7 @@ def is_same_part_of_year(old: Period, new: Period) -> bool:
 
 
 def time_edits(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
-    """Yield the edits for the new period; of two that overlap, the first wins."""
+    """Yield non-overlapping edits that update or flag a text's dates for the new period."""
     taken: set[int] = set()
     for edit in (
         *_date_edits(text, old, new),
@@ -67,7 +67,7 @@ def find_stale_times(text: str, old: Period, new: Period) -> Iterator[re.Match[s
 
 
 def _date_edits(text: str, old: Period, new: Period) -> Iterator[TextEdit]:
-    """The days by which a report says its time, and the one on which it is dated."""
+    """Yield edits that replace the old period's first and last day with the new period's."""
     first, last = format_day(old.first), format_day(old.last)
     for pattern, words in (
         (f"{first}至{last}", f"{format_day(new.first)}至{format_day(new.last)}"),

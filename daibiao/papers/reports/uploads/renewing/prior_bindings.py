@@ -43,9 +43,10 @@ class ChosenFigure:
 
 @dataclass(frozen=True, kw_only=True)
 class PriorBindings:
-    """`stretches` are the ranges written here, `chosen` their figures, `times` their date edits.
+    """The figures (`chosen`) that users linked in a past report's ranges (`stretches`).
 
-    With `is_of_another_time` the events are past even within the same year, as last quarter's are.
+    `times` are its date edits. With `is_of_another_time` the events are past even within the same
+    year, as last quarter's are.
     """
 
     stretches: tuple[tuple[int, int], ...] = ()
@@ -76,7 +77,7 @@ NO_PRIOR_BINDINGS = PriorBindings()
 def apply_prior_bindings(
     text: str, inferred: Iterable[NumberBinding], settled: PriorBindings
 ) -> list[NumberBinding]:
-    """Override the inferred bindings with the users' earlier choices."""
+    """Return the numbers with users' earlier figure choices in place of the inferred ones."""
     unmatched = {chosen.start: chosen for chosen in settled.chosen if chosen.is_number}
     bindings = []
     for binding in inferred:
@@ -94,7 +95,7 @@ def apply_prior_bindings(
 
 
 def _is_its_number(text: str, chosen: ChosenFigure, slot: Slot) -> bool:
-    """Whether the slot is the figure and its measure word, and no more: not so 3至5名."""
+    """Whether the slot has no further digits after the chosen number, unlike 3至5名."""
     return not any(sign.isdigit() for sign in text[chosen.end : slot.end])
 
 
@@ -103,7 +104,10 @@ def _reject_typed(binding: NumberBinding) -> NumberBinding:
 
 
 def _rebind(text: str, binding: NumberBinding, chosen: ChosenFigure) -> NumberBinding:
-    """Restore the chosen figure, but do not take over last year's claim that all were done."""
+    """Return the number with its earlier figure, but unfilled if 全部 or 均 follows it.
+
+    Last year's claim that all were done may no longer hold.
+    """
     restored = replace(_prior_binding(binding.slot, chosen), words=binding.words)
     if binding.figure == chosen.code and not (chosen.per or binding.per):
         restored = replace(binding, is_chosen=True)
@@ -116,7 +120,7 @@ def _prior_binding(slot: Slot, chosen: ChosenFigure) -> NumberBinding:
 
 
 def _slot(text: str, chosen: ChosenFigure) -> Slot:
-    """The slot of a figure that stands without a measure word: in a cell, beside a bar."""
+    """Return a slot for a linked number without a measure word, as in a cell or a chart."""
     per = chosen.per if text.startswith(chosen.per, chosen.end) else ""
     number = text[chosen.start : chosen.end]
     return Slot(

@@ -20,16 +20,15 @@ from daibiao.text.prose.lexicon.vocabulary import Names
 
 @dataclass(frozen=True, kw_only=True)
 class ReportContext:
-    """A report's year, names and counted values.
+    """The year, names and figure values needed to fill or review a report.
 
-    Stocks are taken on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
-    lists of names or days. `town` is what its text is read with.
-
-    Of a draft's chips, `prose` are the codes of those that quote somebody's wording, and `unseen`
-    of those whose words nobody has confirmed. `checked` are the sentences that a person or a model
-    wrote, with their facts and problems. `left` are the spans of the blanks that are to stay, and
-    `agreeing` those of the values that the check found in the records. A paper on one record
-    `has_masks`: its 王某某 is the program's own, and no blank.
+    Stocks are counted on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
+    lists of names or days. `town` is the context for parsing its text. Of a draft's chips, `prose`
+    are the codes of those that quote somebody's wording, and `unseen` of those whose words nobody
+    has confirmed. `checked` are the sentences that a person or a model wrote, with their facts and
+    problems. `left` are the spans of the blanks that stay empty, and `agreeing` those of the values
+    found in the records. With `has_masks`, as in a paper on one record, 王某某 is a masked name and
+    no blank.
     """
 
     known: KnownNames
@@ -65,7 +64,10 @@ class ReportContext:
         return self.town.remembered
 
     def figures_in(self, text: str) -> list[NumberBinding]:
-        """Return the text's bindings, with those settled whose old number proves their figure."""
+        """Return each number of the text with the figure that it counts or may count.
+
+        A candidate is accepted if the old number equals last year's value of that figure.
+        """
         named = self.bindings.get(text) or name_figures(text, self.town)
         return [self._with_last_years_proof(binding) for binding in named]
 
@@ -91,7 +93,7 @@ class ReportContext:
 
 
 def last_years_code(binding: NumberBinding) -> str:
-    """Return the code of last year's value of a written number's first offer; "" if none."""
+    """Return the code for last year's value of a number's best candidate figure, or ""."""
     is_offered = binding.best and not (binding.figure or binding.why or binding.slot.is_placeholder)
     is_plain = is_offered and binding.may_be_recorded and AGAINST not in binding.best
     return f"{binding.best}{AGAINST}{LAST_YEAR}" if is_plain else ""

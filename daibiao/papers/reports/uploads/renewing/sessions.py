@@ -41,7 +41,7 @@ def session_edits(text: str, held: Sequence[NamedSession], cut_off: date) -> Ite
 def _successor_of_first(
     named: re.Match[str], held: Sequence[NamedSession], cut_off: date
 ) -> NamedSession | None:
-    """What takes the place of the first of two, where both are of one term."""
+    """Return this year's session for the first of two named together, if both share a 届."""
     term, number = (int(to_number(named[part] or "0") or 0) for part in ("term", "earlier"))
     new = sitting_a_year_later((term, number), None, held, cut_off) if number else None
     later = successor_of(named, held, cut_off) if new else None

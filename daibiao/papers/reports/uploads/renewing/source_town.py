@@ -60,7 +60,7 @@ def _find_other_place_name(lines: list[str]) -> str | None:
 
 
 def town_edits(text: str, town: str) -> Iterator[TextEdit]:
-    """Its town becomes ours wherever it is named in full."""
+    """Yield edits that replace the full name of the town that wrote the text with `town`."""
     other = source_town_of(text, town)
     if other and other != town:
         for match in re.finditer(re.escape(other), text):
@@ -68,7 +68,7 @@ def town_edits(text: str, town: str) -> Iterator[TextEdit]:
 
 
 def kind_edits(text: str, town: str) -> Iterator[TextEdit]:
-    """A 乡's 全乡 and 乡党委 become a 镇's, and the other way round; other towns keep theirs."""
+    """Yield edits that swap 乡 and 镇 in 全乡, 乡党委 etc. to suit `town`; not in town names."""
     theirs, ours = (source_town_of(text, town) or town)[-1:], town[-1:]
     if {theirs, ours} != {"乡", "镇"}:
         return
@@ -82,7 +82,7 @@ def kind_edits(text: str, town: str) -> Iterator[TextEdit]:
 
 
 def flag_third_towns(text: str, town: str) -> Iterator[TextEdit]:
-    """A town below the title or in the signature that is neither ours nor the writer."""
+    """Yield an edit that flags each byline or signature town that is not ours or the writer."""
     lines, own = [*re.finditer(r"\S.*", text)], {town, source_town_of(text, town)}
     for line in {
         line.start(): line for line in (*lines[1:_HEAD_LINES], *lines[1:][-_FOOT_LINES:])

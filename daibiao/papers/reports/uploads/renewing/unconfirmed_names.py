@@ -47,7 +47,10 @@ class NameChecker:
         self.pattern = re.compile("|".join(map(re.escape, long_names))) if long_names else None
 
     def in_sentence(self, start: int, sentence: str) -> Iterator[tuple[str, bool]]:
-        """Yield each unconfirmed name, and whether it dates even a recounted sentence."""
+        """Yield (name, is a place) for each village, home, group or person not recounted here.
+
+        A place makes the sentence last year's even if its numbers were recounted.
+        """
         if self.pattern is None:
             return
         edits = [edit for edit in self.edits if start <= edit.start < start + len(sentence)]
@@ -77,7 +80,7 @@ class NameChecker:
         return is_confirmed
 
     def works_in_tables(self, text: str) -> Iterator[tuple[int, str, str]]:
-        """The rows of tables that list last year's works: 荆岭村通组道路硬化."""
+        """Yield (start, row, cue) for table rows on last year's projects: 荆岭村通组道路硬化."""
         if not self.pattern:
             return
         for table in _TABLE.finditer(text):
@@ -89,7 +92,7 @@ class NameChecker:
                     yield start, row, work or max(row.split("\t"), key=len)
 
     def _work_in(self, row: str) -> str:
-        """The cell that names a work in a place; a place alone (荆岭村) is a heading."""
+        """Return the row's cell that names a project in a place, not a place alone; or ""."""
         cells = (cell.strip() for cell in row.split("\t"))
         matches = ((cell, self.pattern.search(cell)) for cell in cells if self.pattern)
         return next(
@@ -97,7 +100,10 @@ class NameChecker:
         )
 
     def _is_confirmed(self, name: str, codes: Sequence[str], near: Sequence[str]) -> bool:
-        """`codes` are the figures of the sentence, `near` those of the clause."""
+        """Whether a figure was recounted for this name, or its clause counts existing homes.
+
+        `codes` are the figures of the sentence, `near` those of the clause.
+        """
         values = {named.value for named in self.names[name]} | {name}
         filters = [part.partition("=")[2] for code in codes for part in code.split("@")[1:]]
         if any(

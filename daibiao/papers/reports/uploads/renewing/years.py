@@ -38,7 +38,7 @@ MAX_TITLE_LENGTH = 40
 
 @dataclass(frozen=True)
 class OtherYear:
-    """A year, or a session, that is not the title's: it stays, and somebody should look at it."""
+    """A mention of another year or an old session, left unchanged for the clerk to review."""
 
     start: int
     end: int
@@ -79,7 +79,7 @@ def format_year_like(written: str, year: int) -> str:
 
 
 def _bare_year_edits(text: str, old: int, year: int) -> Iterator[TextEdit]:
-    """Years without their 年: of a span, in a title, in 回眸2024."""
+    """Yield edits that shift years written without 年: in a range, a title or 回眸2024."""
     for span in _SPAN.finditer(text):
         if not _is_one_season(span, old):
             continue
@@ -94,24 +94,24 @@ def _bare_year_edits(text: str, old: int, year: int) -> Iterator[TextEdit]:
 
 
 def _stays_true(text: str, match: re.Match[str]) -> bool:
-    """What began in that year still began in it: 从2024年开始, 2024年修订的议事规则."""
+    """Whether a year dates an origin, and so must not shift: 从2024年开始, 2024年修订的规则."""
     is_begun = text.endswith(_BEGUN_IN, 0, match.start()) or is_permanent_date(text, match.start())
     return is_begun or bool(_MADE_THEN.match(text, match.end()))
 
 
 def _is_in_a_span(text: str, match: re.Match[str]) -> bool:
-    """Of 2024—2025年度 both move, of 2022—2024年 neither."""
+    """Whether the matched year is an end of a range such as 2022—2024年."""
     near = _SPAN.finditer(text, max(0, match.start() - _SPAN_CHARS), match.end() + _SPAN_CHARS)
     return any(match.start() in {span.start(1), span.start(2)} for span in near)
 
 
 def _is_one_season(span: re.Match[str], old: int) -> bool:
-    """Whether it reaches from the report's year into the next, or from the one before."""
+    """Whether a range is two consecutive years, one of which is the report's year `old`."""
     return int(span[1]) + 1 == int(span[2]) and old in {int(span[1]), int(span[2])}
 
 
 def _is_year_before(text: str, match: re.Match[str], old: int) -> bool:
-    """Whether the year before the report's is held against it, and moves along: 比2023年多6条."""
+    """Whether the previous year is compared or followed up, and so shifts too: 比2023年多6条."""
     is_compared = text.endswith(("比", "较", "与", "同"), 0, match.start())
     is_closed = _CLOSED.match(text, match.end()) is not None
     is_closed |= _FOLLOWED_UP.match(text, match.end()) is not None
@@ -129,9 +129,9 @@ def _is_column(text: str, match: re.Match[str], old: int) -> bool:
 
 
 def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Iterator[TextEdit]:
-    """The blank year of the title, and every one that is written like it, is the report's.
+    """Yield edits that fill the title's blank year, and blanks written like it, with `year`.
 
-    Any other may be another year and stays open.
+    One that heads the plans gets the next year. Any other may be another year and stays open.
     """
     title = next((line for line in text.splitlines() if line.strip()), "")
     end = text.find(title) + len(title)
@@ -146,7 +146,7 @@ def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Itera
 
 
 def other_years(text: str, year: int) -> Iterator[OtherYear]:
-    """Years that a report of `year` may not mean; of a past one also its sessions."""
+    """Yield the mentions of years that may be wrong for `year`, and a past report's sessions."""
     old = parse(text).reported_year() or year
     for match in YEAR.finditer(text):
         named_year = year_of(match[1])

@@ -90,7 +90,7 @@ def _caption_doubts(
 def _row_doubts(
     cells: list[tuple[str, str]], numbers: Sequence[_CellBinding]
 ) -> Iterator[tuple[int, str]]:
-    """`cells` are the row's headings, each with its cell."""
+    """Yield (offset, message) for a row's doubtful numbers; `cells` are (heading, text)."""
     restriction = _row_restriction(cells)
     is_of_a_session = bool(_A_SESSION.search(cells[0][1]))
     for before, number in zip([None, *numbers], numbers, strict=False):

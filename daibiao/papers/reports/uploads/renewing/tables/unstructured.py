@@ -54,7 +54,7 @@ def find_unaligned_numbers(text: str, bindings: Sequence[NumberBinding]) -> dict
 
 
 def flag_unread_numbers(text: str, edits: Sequence[TextEdit]) -> Iterator[TextEdit]:
-    """Open each number of a list that no other edit has touched."""
+    """Yield an edit that adds 【待核】 to each unitless number in a list not otherwise edited."""
     taken = {place for edit in edits for place in range(edit.start, edit.end)}
     text = with_tabs(text)
     for start, end in (*_in_lists(text), *(m.span() for m in _BEHIND_A_SLASH.finditer(text))):
