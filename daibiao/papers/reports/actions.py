@@ -65,20 +65,20 @@ from daibiao.papers.reports.writing.sentences.catalogue import subjects
 
 
 class TargetGone(Refused):
-    """What was pressed is no longer in the text."""
+    """The chip, blank or finding that the user clicked is no longer in the text."""
 
     def __init__(self) -> None:
         super().__init__("这一处已经不在正文里了，没有改动。请看过现在的正文再按一次。")
 
 
 class NoNumber(Refused):
-    """The figure has nothing to say in this period."""
+    """The chosen figure or chart has no value in the report's period."""
 
 
 def save_text(
     *, report: Report, version: int, draft: Draft, by: Author, edited: Document | None = None
 ) -> Report:
-    """Save an edited draft, with the fields of the document that the editor sent for it.
+    """Save a draft that a person edited; `edited` has its links as the editor sent them.
 
     Raises DraftConflict if `version` is stale, NotAllowed or NoDraft.
     """
@@ -91,9 +91,9 @@ def save_text(
 def mend(
     *, report: Report, version: int, identity: str, by: Author, stays: bool = False
 ) -> DraftFinding:
-    """Apply a finding's one-click fix and return its remark. Raises TargetGone or DraftConflict.
+    """Apply a finding's one-click fix and return the finding. Raises TargetGone, DraftConflict.
 
-    A marked matter of last year is deleted with its sentence, or only unmarked if `stays`.
+    Text flagged as last year's is deleted with its sentence, or only unflagged if `stays`.
     """
     remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
     after = (remark.unmarked if stays else remark.mended) if remark else None
@@ -153,7 +153,7 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
 
 
 def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list[ValueLink]:
-    """Return the clerk's link for the value at `start`; none in a sentence of the program's."""
+    """Return the clerk's link from the value at `start` to a figure; [] in generated text."""
     places = reader_of(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     link = Link(LinkAuthor.CLERK, (Operand(code),))
@@ -163,7 +163,7 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list
 def _pieces_for_slot(
     report: Report, place: VersionedSpan, counted: FigureValue
 ) -> tuple[Piece, ...] | None:
-    """Return the chip with the slot's unit, or None without a value. Raises TargetGone."""
+    """Return the chip and unit to write at `place`; None without a value. Raises TargetGone."""
     slot = blank_at(draft_of_report(report), place.start, place.end)
     if slot is None:
         review = review_of(report)
@@ -198,9 +198,10 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
 
 
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
-    """Bring newly stated facts, or its event's story, into the report with their paragraphs.
+    """Rewrite a generated report so that it includes the facts that the clerk just entered.
 
-    In a text that a person or a model wrote, only what is linked to the records follows them.
+    Missing paragraphs for `codes` are added. In a text that a person or a model wrote, only the
+    values that are linked to the records are refreshed.
     """
     if not is_by_program(report):
         refresh(report=report, version=report.version, by=by)
@@ -257,9 +258,9 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
 
 
 def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> int:
-    """Confirm edited sentences and cases, or mark comments as dealt with; return how many.
+    """Confirm edited or quoted sentences, or mark comments as dealt with; return how many.
 
-    Raises TargetGone. `heed_finding` takes back an edit or a comment.
+    Raises TargetGone. `heed_finding` undoes this for an edit or a comment.
     """
     report.must_be_written_by(by)
     settled = store_if_current(
@@ -296,7 +297,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
 def dress_report(*, report: Report, dress: ReportLetterhead, by: Author) -> None:
     """Save the letterhead and closing used for exports, without changing the text.
 
-    A signed edition keeps its own, so with another the report can be signed again.
+    A signed edition keeps its letterhead, so a change bumps the version to allow signing again.
     """
     report.must_be_written_by(by)
     is_new = dress != dress_of(report)
@@ -310,7 +311,7 @@ def dress_report(*, report: Report, dress: ReportLetterhead, by: Author) -> None
 
 
 def rename_report(*, report: Report, name: str, by: Author) -> None:
-    """Give it a name, which stays when its title changes. Raises NotAllowed."""
+    """Rename the report; later changes of its title keep this name. Raises NotAllowed."""
     store_fields(report, by, "改名", name=mask_id_numbers(" ".join(name.split())))
 
 

@@ -19,9 +19,10 @@ _NEWS_LABEL_IN_DIGESTS = "信息稿原文："  # stored digests were taken of th
 class FactTotal:
     """The number of a fact that counts records. `name` is the fact's words, with # for it.
 
-    `code` is what a chip can follow, and is empty for a remainder. `said` and `per` are that chip's
-    words and their 万. A stock is taken on the cut-off day; any other is of the paper's period.
-    Over several years, the `note` names those that it lacks or takes as stated.
+    `code` is the figure that a chip can link to, and is empty for a remainder. `said` and `per` are
+    that chip's text and its 万. With `is_stock` it is counted on the cut-off day, otherwise over
+    the paper's period. Over several years, `note` names the years that are missing or typed by
+    hand.
     """
 
     code: str
@@ -37,15 +38,14 @@ class FactTotal:
 
 @dataclass(frozen=True, kw_only=True)
 class Fact:
-    """One line that a sentence may rest on. `key` is the code of a figure, or cites a record.
+    """One line of evidence for a sentence: a total, a record, a news item or a typed statement.
 
-    `story` is the part of `text` that tells a case in somebody's words; `writing/sheet/outgoing.py`
-    says what leaves the office. `source` is the text before a news item in it was cleared. One that
-    `is_unsolved` is a matter that was not carried out. `address` is the register and the row of its
-    record, and in a county's paper `town` is the code of that record's town.
-
-    `columns` say what else the check knows of it: a record's other values, each with its heading,
-    or a total's other names. They are on no sheet.
+    `key` is the code of a figure, or cites a record. `story` is the free-text part of `text`;
+    `writing/sheet/outgoing.py` says what may be sent to a model. `source` is the text before names
+    in a news item were masked. `is_unsolved` flags a matter that was not carried out. `address` is
+    the record's register and row, and in a county's paper `town` is the code of its town. `columns`
+    are for the check only, never sent: a record's other values with their headings, or a total's
+    other names.
     """
 
     key: str
@@ -60,7 +60,7 @@ class Fact:
 
     @property
     def digest(self) -> str:
-        """Changes with the text. Empty for a total, whose number is compared instead."""
+        """A hash of the text, to detect edits; "" for a total, whose number is compared."""
         if self.total:
             return ""
         return _digest_of(self.source or self.text)
@@ -70,7 +70,7 @@ class Fact:
         return NEWS_LABEL in self.text
 
     def is_unchanged_since(self, digest: str) -> bool:
-        """Whether it had this digest. A news item keeps its words when it gets a record."""
+        """Whether the text still has this digest; filing a news item in a record is no change."""
         _, label, item = (self.source or self.text).partition(NEWS_LABEL)
         return digest in {self.digest, _digest_of(label + item)}
 
@@ -101,11 +101,10 @@ class CheckedValue:
     """A number, time or name with its verdict. `start` and `end` are offsets in its sentence.
 
     `counterpart` is the fact that it was compared with, and `correction` the words that would make
-    it agree. One that was not compared has the `likely` facts instead. `linker` made its link, and
-    `recorded` words what that stands for. A calculated one has all its facts in `operands`.
-
-    One that differs `is_question` if its link is only a guess. One that `is_filled` was written
-    by its link, and one that `is_in_bulk` got its link from one press for several places.
+    it agree. If it was not compared, it has the `likely` facts instead. `linker` chose the
+    counterpart, and `recorded` describes that value. A calculated value has its facts in
+    `operands`. `is_question`: it differs, but the counterpart is a guess. `is_filled`: it was
+    filled in from its link. `is_in_bulk`: one click linked it along with others.
     """
 
     kind: ValueKind
@@ -126,7 +125,7 @@ class CheckedValue:
 
     @property
     def linked_by(self) -> str:
-        """Who made its link, in words."""
+        """A label for who linked the value to its record, or for a link made in bulk."""
         return IN_BULK if self.is_in_bulk else self.linker.label
 
     @property
@@ -134,7 +133,7 @@ class CheckedValue:
         return self.verdict is ValueVerdict.DIFFERS and not self.is_question
 
     def as_question(self) -> CheckedValue:
-        """Return it as a guess, which asks and corrects nothing."""
+        """Return a copy that differs only as a question for the clerk, with no correction."""
         return replace(self, verdict=ValueVerdict.DIFFERS, is_question=True, correction="")
 
     @property
@@ -165,7 +164,7 @@ class ProblemCause(StrEnum):
 
 @dataclass(frozen=True)
 class SentenceProblem:
-    """`start` and `end` are offsets in the sentence; they are equal if no words are to blame."""
+    """An error or a doubt in a sentence, at offsets that are equal if no words are to blame."""
 
     level: ProblemLevel
     cause: ProblemCause
@@ -222,7 +221,7 @@ class CheckedSentence:
         return self.text[problem.start : problem.end]
 
     def proves(self, start: int, end: int) -> bool:
-        """Whether these offsets of the draft lie in this sentence, and in no unproved number."""
+        """Whether a span of the draft starts in this sentence and has no unconfirmed number."""
         if not self.start <= start < self.end:
             return False
         return not any(span.start < end and start < span.stop for span in self.unproved)

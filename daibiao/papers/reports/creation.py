@@ -68,14 +68,14 @@ class ReportStart:
 
     It starts from an `earlier` report of the same place, the `words` of a file or a built-in
     `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
-    `pictures` are stored attachments, as is its `word_file`, and `brought` an upload's pictures by
-    digest. `book` and `row` name the event, deputy, group or home that it is about.
+    `pictures` and `word_file` are stored attachments, and `brought` an upload's pictures by digest.
+    `book` and `row` are the register and row of the event, deputy, group or home that it is about.
 
-    A paper that is already `written` for the period is taken as it stands, and each of its
-    sentences is checked. One that the clerk describes has that line in `about`. What is `for_model`
-    to write quotes no news item itself. A template `only_fills` the blanks, unless the words are an
-    earlier year's. `pattern` is the kept template's text, which a model may
-    follow; another office's `is_borrowed`.
+    A paper already `written` for the period is kept unchanged, and its sentences are checked.
+    `about` is the clerk's description of a free-form paper. With `for_model`, the first draft
+    quotes no news item. With `only_fills`, only blanks are filled, unless the words are an earlier
+    year's. `pattern` is the stored template's text, which a model may follow; `is_borrowed` means
+    that another office wrote it.
     """
 
     township: Township | None = None
@@ -129,7 +129,7 @@ class ReportStart:
 
 
 def start_report(*, start: ReportStart, by: Author) -> Report:
-    """A new report with its numbers counted. Raises NotAllowed, Refused, ValidationError."""
+    """Create, store and return a report. Raises NotAllowed, Refused, ValidationError."""
     start = _from_own_file(start)
     report = Report(
         township=start.township,
@@ -173,7 +173,7 @@ def start_report(*, start: ReportStart, by: Author) -> Report:
 
 
 def _with_lists(report: Report, form: OpenedForm, rest: Document, scope: ReportScope) -> Document:
-    """Return the document with the form's lists; the report gets their settings."""
+    """Return the document with the form's list rows filled in, and set `report.lists`."""
     draft, lists = form.with_lists(rest.draft, scope)
     report.lists, report.form_key = dump_lists(one.settings for one in lists), form.key
     return rest.with_text(draft)
@@ -200,7 +200,7 @@ def _store(report: Report, start: ReportStart, drafted: DraftedPaper, by: Author
 
 
 def _from_own_file(start: ReportStart) -> ReportStart:
-    """Return the start with the empty form in place of an earlier paper on it."""
+    """If the earlier report filled in a Word or Excel form, start from that empty form instead."""
     earlier = start.earlier
     if not (earlier and earlier.form_key and earlier.township == start.township):
         return start

@@ -54,7 +54,7 @@ _BETWEEN_QUESTIONS = re.compile(
 
 @dataclass(frozen=True)
 class AnsweredValue:
-    """`text` is empty where the registers give no value; `note` explains its `basis`."""
+    """A figure's formatted value, "" if unknown; `note` explains how it was obtained (`basis`)."""
 
     figure: Figure
     text: str
@@ -78,7 +78,7 @@ class AnsweredValue:
 
 @dataclass(frozen=True)
 class FigureAnswer:
-    """One figure if the question names it plainly (`is_sure`); else the likeliest, or none.
+    """The answer to a typed question: one figure if `is_sure`, else the likeliest few or none.
 
     `unclear_time` holds the words of a time that was not understood; `period` is then the year.
     """
@@ -99,7 +99,7 @@ class FigureAnswer:
 class AskedFigures:
     """The figures that a question may mean, best first, and the `days` that it names, if any.
 
-    One that `names_whom` has a place, a person or 全镇 of its own.
+    `names_whom` means that it names a place, a person or 全镇.
     """
 
     figures: tuple[Figure, ...] = ()
@@ -110,7 +110,7 @@ class AskedFigures:
 def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]:
     """Return an answer for each part of the text that names a figure or asks how many.
 
-    A year or a part of one holds from where it is named. Plain words get no guesses.
+    A named period also applies to the parts after it. Other parts get no guessed answer.
     """
     answers: list[FigureAnswer] = []
     period, unclear_time = None, ""
@@ -135,10 +135,11 @@ def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]
 def read_question(
     words: str, place: Township | County, period: Period, unit: str = "", *, is_exact: bool = False
 ) -> AskedFigures:
-    """Return what a few typed words or their pinyin may ask for. `unit` is the answer's, if known.
+    """Return the figures and the period that a few typed words or their pinyin may ask for.
 
-    去年 and 两年来 are counted from `period`. An `is_exact` question gets no merely similar figure.
-    Raises Refused if it names a time that is not understood.
+    `unit` is the expected one, if known. 去年 and 两年来 are counted from `period`. With
+    `is_exact`, merely similar figures are left out. Raises Refused if a named time is not
+    understood.
     """
     names = names_of(place)
     own_words = [name for called in names.values() for name in called]
@@ -180,7 +181,7 @@ def names_of(place: Township | County) -> Names:
 def _split_days(
     question: str, place: Township | County, period: Period
 ) -> tuple[str, Period | None]:
-    """Return a question without its time, and the days of that. Raises Refused."""
+    """Return the question without its time words, and their period or None. Raises Refused."""
     question = _BARE_YEAR.sub(r"\1年", _TWO_YEARS.sub(r"\1年至\2年", question))
     change = "" if figure_with_own_name(question) else "".join(CHANGE.findall(question)[:1])
     named = _read_time(question.replace(change, ""))
@@ -209,7 +210,7 @@ def unanswered_parts(text: str, answers: Sequence[FigureAnswer]) -> list[str]:
 
 
 def _figures_asked_for(words: str) -> list[Figure]:
-    """The vocabulary reads sentences that count something, which 下次接待日是哪天 is not."""
+    """Return the figures that the words name; [] if no total is asked for: 下次接待日是哪天."""
     match = match_figures(words)
     _, unit = split_unit(words)
     if match.is_by_vocabulary and (not unit or _NOT_THE_TOTAL.search(words)):
@@ -253,14 +254,17 @@ def count_values(
 
 
 def _in_context(figures: list[Figure], earlier: Sequence[FigureAnswer]) -> list[Figure]:
-    """After 收了多少条, 办结多少 is asked of the same register."""
+    """Narrow the figures to the only one from the previous answer's register, if there is one.
+
+    After 收了多少条, 办结多少 is about the same register.
+    """
     before = earlier[-1].values[0].figure.source if earlier and earlier[-1].is_sure else None
     same = [figure for figure in figures if figure.source == before]
     return same if len(same) == 1 else figures
 
 
 def sentence_to_copy(answers: Sequence[FigureAnswer], town: Township) -> str:
-    """Return the sure answers as a reply, each with its days; nothing if none is sure."""
+    """Return the certain answers as sentences to paste, with their periods; "" if none."""
     by_days: dict[str, list[str]] = {}
     for answer in answers:
         if answer.is_sure and (value := answer.values[0]).text:

@@ -70,9 +70,9 @@ PREVIEW_VERSIONS = range(900_000_000, 1_000_000_000)
 
 
 def refresh(*, report: Report, version: int, by: Author) -> int:
-    """Correct a text by today's records, and return how many rows and values changed.
+    """Update and save a report from the current records; return how many things changed.
 
-    Unlike `follow_records`, it also takes a signed text and the numbers that a person changed,
+    Unlike `follow_records`, it also updates a signed text and the numbers that a person changed,
     and adds sentences on new records.
     """
     report.must_be_written_by(by)
@@ -91,7 +91,7 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
 
 
 def preview_records(report: Report) -> None:
-    """Give the instance the text that `follow_records` would store, under its preview version."""
+    """Update a report from the current records in memory only, with a preview version number."""
     values = _followed_values(report)
     for name, value in values.items():
         setattr(report, name, value)
@@ -107,9 +107,10 @@ def preview_version(report: Report) -> int:
 
 
 def follow_records(report: Report) -> None:
-    """Store a draft as today's records give it. A text that is signed stays as it is.
+    """Update a report from the current records and save it, unless its text is signed.
 
-    What moved is listed until the next edit. This is nobody's edit, whoever opens the draft.
+    The changed values are listed until the next edit. It counts as nobody's edit, whoever opens the
+    draft.
     """
     if values := _followed_values(report):
         try:
@@ -160,11 +161,11 @@ def _record_is_gone(report: Report) -> bool:
 def _by_todays_records(
     report: Report, *, is_asked: bool
 ) -> tuple[Draft, tuple[ChipChange, ...], int]:
-    """Return the draft, its changed chips, and how many paragraphs were written again.
+    """Return the recounted draft, its changed chips, and how many paragraphs were regenerated.
 
-    Sentences written from the records are written again. In those of a person or a model, only
-    numbers and figures change. Unless it `is_asked` for, that happens only once a value has moved,
-    so that a release with other wordings leaves a draft alone.
+    In the sentences of a person or a model, only numbers and figures change. Unless the user asked
+    (`is_asked`), sentences are regenerated only once a value has changed, so that a release with
+    other wordings leaves a draft alone.
     """
     with snapshot():
         facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
@@ -199,7 +200,7 @@ def _describe_update(values: int, paragraphs: int) -> str:
 
 
 def _with_earlier_moves(report: Report, changes: Sequence[ChipChange]) -> tuple[ChipChange, ...]:
-    """Return the figures that moved since the last edit, each with the value that it had then.
+    """Return the figures changed since the last edit, each with the value that it had then.
 
     A record's former words are left out: they may have been corrected because they named somebody.
     """

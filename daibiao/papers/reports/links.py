@@ -15,7 +15,7 @@ UNREAD_QUERY = "大模型写的查询没能采用，请选定或填写"
 
 
 class LinkAuthor(StrEnum):
-    """Who made a link, the strongest first."""
+    """Who linked a value to its record, in order of precedence."""
 
     CLERK = "clerk"
     MODEL = "model"
@@ -35,12 +35,12 @@ class Operand(NamedTuple):
 
 @dataclass(frozen=True)
 class Link:
-    """Without `operands` it says that no record has the value.
+    """The recorded values that a value in a text means; no `operands` means no record has it.
 
     A `formula` names its operands v0, v1 and so on. Without one there is a single operand.
-    One that `has_filled` a blank wrote its value itself, so that their being equal proves nothing.
-    One that `is_unread` stands for a model's query that could not be used, so the clerk is asked.
-    One that `is_in_bulk` was taken by one press for several places, and not chosen for its own.
+    `has_filled`: the link wrote the value, so their being equal proves nothing. `is_unread`: a
+    model's query could not be used, so the clerk is asked. `is_in_bulk`: one click chose it for
+    several values at once.
     """
 
     linker: LinkAuthor
@@ -56,9 +56,9 @@ NO_LINKS: Links = {}
 
 
 def merge_links(earlier: Links, later: Links) -> dict[str, Link]:
-    """Return both. A later link replaces an earlier one, unless a model's would the clerk's.
+    """Merge two maps of links. A later link wins, but a model's never replaces the clerk's.
 
-    The program's own links are not stored, so one of those only takes the earlier away.
+    The program's own links are not stored, so one of those only removes the earlier link.
     """
     merged = dict(earlier)
     for place, link in later.items():

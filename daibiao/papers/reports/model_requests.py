@@ -18,7 +18,7 @@ from daibiao.papers.reports.tasks import answer_reading
 
 
 def request_of(report: Report, purpose: RequestPurpose, by: Author) -> ModelRequest | None:
-    """Return the author's request that is running, has failed, or has a reply that waits."""
+    """Return the user's model request that is running, failed or has an unused reply, or None."""
     return next((one for one in unsettled_requests(by, report.pk) if one.purpose == purpose), None)
 
 
@@ -47,7 +47,7 @@ def send_request(
 
 
 def start_reading(*, report: Report, request: LinkRequest | None, by: Author) -> None:
-    """Send the request for links in the background. Raises NotAllowed, Refused."""
+    """Queue a request for a model to review the report. Raises NotAllowed, Refused."""
     if request is None:
         raise Refused("没有要复核的句子。")
     context = request.questions.model_dump(mode="json") | {"sender": by.name}

@@ -92,10 +92,10 @@ class Template(SealingModel):
 
 
 class Meaning(SealingModel):
-    """What a phrase counts, as an office chose it: a figure without any condition on its rows.
+    """The figure, without filters, that an office chose for a phrase in its papers.
 
-    Earlier releases also kept the choices of unsigned papers. One that is not known to come from
-    a paper that `is_signed` is only offered.
+    Earlier releases also kept the choices of unsigned papers, so without `is_signed` the figure is
+    only suggested, never filled in.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -121,7 +121,7 @@ class Meaning(SealingModel):
 
 
 class ProofreadingSettings(SealingModel):
-    """An office's own choices; `house_style.py` parses them."""
+    """An office's disabled rules, accepted words and corrections; see `house_style.py`."""
 
     township = models.OneToOneField(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     disabled_rules = models.TextField("停用的规则", blank=True)
@@ -160,22 +160,19 @@ class Report(SealingModel):
     """A report being written. A county's report counts over all its towns.
 
     `document` is the text with its links and notes (`drafts/schema.py`); pictures are attachments.
-    `form` is the built-in outline it started from, and `dress` its letterhead. `book` and `row`
-    name the event or deputy that it is about. `about` is the clerk's line on what a model is to
-    write, which a paper without an outline must have. `requirement` is whatever else she tells it.
-
-    A form has the settings of its `lists` (`filling/lists/settings.py`), and a `form_key` by which
-    the next paper on it finds this one's links. `sheet_cells` are the links and typed numbers of an
-    Excel form that an upgrade made a paper, until it is first opened
-    (`filling/lists/stored_sheets.py`).
+    `form` is the built-in outline it started from, and `dress` its letterhead. `book` and `row` are
+    the register and row of the event or deputy that it is about. `about` describes what a model is
+    to write, and is required without an outline; `requirement` has further instructions. A form has
+    the settings of its `lists` (`filling/lists/settings.py`), and a `form_key` by which the next
+    paper on it finds this one's links. `sheet_cells` are the links and typed numbers of a migrated
+    Excel form, until it is first opened (`filling/lists/stored_sheets.py`).
 
     `version` increases with each write, for optimistic locking. `pressed` holds the last action and
     the text before it, for undo until the next write. The `held_…` fields are the editing lock.
-
     `revision_order` is the last request for a revision (`assistant/revisions/order.py`). The
-    `approval…` fields are the last step of the chairperson's reading, and the version that it was
-    about. `source` remembers the text that it was started from (`checking/borrowing/source.py`).
-    One that `is_for_each` stands for a paper on each deputy, group or home, of its subject's kind.
+    `approval…` fields are the last step of the chairperson's review, and the version reviewed.
+    `source` fingerprints the text that it was started from (`checking/borrowing/source.py`). With
+    `is_for_each` it produces a copy for each deputy, group or home, of its subject's kind.
     """
 
     township = models.ForeignKey(
@@ -247,12 +244,12 @@ class Report(SealingModel):
 
     @property
     def is_described(self) -> bool:
-        """Whether the paper has no outline, but only the clerk's line."""
+        """Whether the paper has no built-in outline, only the clerk's description in `about`."""
         return self.form == "other" and bool(self.about)
 
     @property
     def moved(self) -> dict[str, Any]:
-        """The last action, if it was the program's own following of the records."""
+        """The last action's undo record if that was an automatic update from records; else {}."""
         is_automatic = self.pressed.get("version") == self.version and not self.pressed.get(
             "before"
         )
@@ -277,7 +274,7 @@ class Report(SealingModel):
         return True
 
     def must_be_written_by(self, by: Author) -> None:
-        """Raises NotAllowed."""
+        """Raise NotAllowed unless `by` may write for the report's township or county."""
         if self.township_id is None:
             by.must_write_county(self.county_id or 0)
         else:
@@ -311,13 +308,13 @@ class KeptFinding(SealingModel):
 
 
 class Edition(SealingModel):
-    """A report as it was signed off: it never changes; what is corrected makes the next one.
+    """A signed copy of a report. It never changes; a correction makes the next edition.
 
-    `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings`
-    what proofreading said and why it was left, `typed` the numbers that no register counts, each
-    with where it comes from. `seal` covers all but the letterhead `dress`, so a join cannot
-    renumber the rows in `figures`: it raises `key_offset` instead. `copies` has the name and the
-    paragraphs of each paper of a report that `is_for_each`.
+    `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings` the
+    remaining proofreading findings with why they were left, `typed` the numbers that no register
+    counts, each with its source. `seal` is a hash of all but the letterhead `dress`, so merging a
+    town into another installation cannot renumber the rows in `figures`: it raises `key_offset`
+    instead. `copies` has the name and the paragraphs of each copy of a report that `is_for_each`.
     """
 
     report = models.ForeignKey(
@@ -378,7 +375,7 @@ class Publication(models.Model):
 
 
 class StoryPart(models.TextChoices):
-    """Where a report tells a story that is no event. The values are keys of subjects."""
+    """The section of a report for a news item that is about no event; values are topic keys."""
 
     SUGGESTIONS = "suggestion_cases", "代表建议"
     PROJECTS = "projects", "民生实事"
@@ -388,7 +385,7 @@ class StoryPart(models.TextChoices):
 
 
 def _other_day_in(text: str, event: Event | None) -> str:
-    """Return the first day that the text names, unless the event's is among them; or ""."""
+    """Return the first date that the text names if none is the event's day; else ""."""
     day = event.held_on if event else None
     named = [(words, one) for words in _DAY.findall(text) for one in read_text(words).days]
     if event is None or day is None or event.year_only or not named:
@@ -400,19 +397,20 @@ def _other_day_in(text: str, event: Event | None) -> str:
 
 
 class RecordNote(SealingModel):
-    """The star and the story of one record (`book`, `row`); see `writing/stories/story.py`.
+    """The report material that the clerk keeps for one record (`book`, `row`).
 
-    `year` places a record that has no date. `material` is the text of a news item about it,
-    which is printed only once a person has read it and set `is_material_bound`.
-    `cleared_digest` is of the material whose cleared text the clerk has read, which serves as well.
-    `corrections` are her changes to that text (`cleared_news.py`).
-    `purpose` says why an event was held; only the papers on that event tell it.
-    `passage` tells the event in a report on its year, with no sentence of ours before it.
-    Without one, the event is told by its `topic`, together with others of its kind.
-    A note on a bulletin that has a `part` is a story without an event.
-    One of the `book` UNSORTED_NEWS is a news item that waits to be recorded, and counts nowhere.
-    `verdicts` says, by part of the story, which proposal was confirmed or declined, and which other
-    running texts of the record were read.
+    `is_starred` marks the record for the report; see `writing/stories/story.py` for its problem,
+    action and result. `year` places a record that has no date. `material` is the text of a news
+    item about it, printed only once a person has read it and set `is_material_bound`.
+    `cleared_digest` hashes the material whose masked text the clerk has read, which serves as well.
+    `corrections` are the clerk's changes to that masking (`cleared_news.py`).
+
+    `purpose` says why an event was held; only the papers on that event use it. `passage` is the
+    event's whole text in a year's report, with no generated sentence before it. Without one, the
+    event is listed by its `topic` with others of its kind. A note on a bulletin that has a `part`
+    is an example without an event. With the `book` UNSORTED_NEWS it is a news item not yet
+    recorded, and counts nowhere. `verdicts` says, for the problem, action and result, which
+    proposed text was confirmed or declined, and which other free texts of the record were read.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -458,12 +456,12 @@ class RecordNote(SealingModel):
 
     @property
     def is_cleared(self) -> bool:
-        """Whether a sentence may rest on the material as it is now."""
+        """Whether the clerk has read the current news item, so that sentences may cite it."""
         return self.is_material_bound or self.cleared_digest == self.material_digest
 
     @property
     def is_released(self) -> bool:
-        """Whether its cleared text may leave the office.
+        """Whether the news item's masked text is approved for sending outside the office.
 
         A digest without `corrections` is an earlier release's, which showed a shorter text.
         """
@@ -477,13 +475,13 @@ class RecordNote(SealingModel):
         return "" if _other_day_in(self.passage, event) else self.passage
 
     def other_day(self, event: object) -> str:
-        """Return the first day of the account, as written, if it names none of the event's."""
+        """Return the first date in the news item if none of its dates is the event's; else ""."""
         return _other_day_in(self.material, event) if isinstance(event, Event) else ""
 
     def without_withheld(self, words: str) -> str:
-        """Return a topic or a part of the story under the clerk's corrections to the news item.
+        """Return `words` with 某某 for whatever the clerk masked in the news item.
 
-        Words that are masked there are masked here. What only a struck sentence says gives "".
+        Return "" if the words occur only in sentences that the clerk struck out.
         """
         # The picker widens the stops of what it takes.
         excerpt = normalize("NFKC", words).rstrip("。")
@@ -495,7 +493,7 @@ class RecordNote(SealingModel):
         return words
 
     def absorb(self, other: RecordNote) -> None:
-        """Add the texts of another note about the same event; nothing is written."""
+        """Merge in the texts of another note about the same event, without saving."""
         if other.material:
             is_ours_passed = self.is_material_bound or not self.material
             self.is_material_bound = is_ours_passed and other.is_material_bound
@@ -570,12 +568,12 @@ class WordExport(SealingModel):
 
 
 class FactSheet(SealingModel):
-    """The numbered facts of one paper, which is known by its place, form, period and record.
+    """The numbered facts that a model may cite in one paper, by place, form, period and record.
 
     Each of the `entries` (`writing/sheet/entries.py`) keeps its number for good. They hold no text,
-    so a record that is erased or made secret leaves nothing behind here. A paper that the clerk
-    describes is also known by the `line_digest` of that line. `past_report` says which earlier
-    report goes with the facts (`writing/sheet/past_report.py`).
+    so a record that is erased or made secret leaves nothing behind here. A free-form paper is also
+    identified by the `line_digest` of its description. `past_report` says which earlier report goes
+    with the facts (`writing/sheet/past_report.py`).
     """
 
     township = models.ForeignKey(
@@ -606,10 +604,7 @@ class FactSheet(SealingModel):
 
 
 class SecondReading(SealingModel):
-    """One round of the second reader over a report's `sentences`, each by its key.
-
-    `remarks` maps some of those keys to what it said.
-    """
+    """One review of a report by a model: the keys of its `sentences`, and `remarks` by key."""
 
     report = models.ForeignKey(
         Report, verbose_name="报告", on_delete=models.CASCADE, related_name="second_readings"

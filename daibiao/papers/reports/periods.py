@@ -15,7 +15,7 @@ QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
 
 @dataclass(frozen=True, kw_only=True)
 class ReportSpan:
-    """`title` is how a report's title says it."""
+    """A period that a report can cover; `name` is for menus, and `title` for a report's title."""
 
     key: str
     name: str
@@ -32,7 +32,7 @@ class ReportSpan:
 
 
 def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[ReportSpan]:
-    """What a report of that year may speak of. `sessions` are the last days of the sessions."""
+    """Yield the periods that a year's report can cover; `sessions` are sessions' last days."""
     title = f"{year}年"
     yield ReportSpan(key="office", name=f"{title}统计期间", period=office, title=title)
     if Period.year(year) != office:
@@ -70,13 +70,13 @@ def first_half(year: int) -> Period:
 
 
 def quarter(year: int, number: int) -> Period:
-    """`number` from 0."""
+    """Return a quarter of the year, with `number` from 0 to 3."""
     ends = [date(year, month, 1) for month in (4, 7, 10)] + [date(year + 1, 1, 1)]
     return Period(date(year, 3 * number + 1, 1), ends[number] - timedelta(days=1))
 
 
 def quarter_of(period: Period) -> str:
-    """The name of the quarter that the period is, or is so far; else empty."""
+    """Return the quarter's name if the period begins with one and ends within it; else ""."""
     number = (period.first.month - 1) // 3
     whole = quarter(period.first.year, number)
     return QUARTERS[number] if period.first == whole.first and period.last in whole else ""
@@ -102,13 +102,13 @@ def custom_span(first: date, last: date) -> ReportSpan:
 
 
 def term_span(number: int, period: Period) -> ReportSpan:
-    """The years of one congress: what its presidium reports on to the next."""
+    """Return the period of the congress's term of office with this number, named 第N届."""
     name = f"第{in_chinese(number)}届"
     return ReportSpan(key=f"term{number}", name=f"{name}任期", period=period, title=name)
 
 
 def _between_sessions(year: int, sessions: Sequence[date]) -> Iterator[ReportSpan]:
-    """From the day after a session closed to the day before the next; the last one runs on."""
+    """Yield the periods between sessions that touch the year; the last ends on 31 December."""
     ends = [*sorted(sessions), date(year, 12, 31) + timedelta(days=1)]
     for number, (closed, following) in enumerate(pairwise(ends)):
         first, last = closed + timedelta(days=1), following - timedelta(days=1)

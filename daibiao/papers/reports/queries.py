@@ -78,11 +78,11 @@ def load_context(
     *,
     is_past: bool = False,
 ) -> ReportContext:
-    """Return a scope's names and figures, with the parts of figures that `text` speaks of.
+    """Load the names and figure values that filling or checking `text` needs for a scope.
 
-    `codes` may name parts, sums and lists. A county's are those of all its towns together; its
-    text names no village or person by which a figure could be narrowed. A text that `is_past` is an
-    earlier year's.
+    `codes` may name filtered figures, sums and lists too. A county's are those of all its towns
+    together, and are not narrowed to a village or person in the text. `is_past` means that the text
+    is an earlier year's.
     """
     names = load_place_names(scope.place, scope.period) if text else {}
     return _context(scope, year, codes, text, names, is_past=is_past)
@@ -139,7 +139,7 @@ def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int)
 
 
 def asked_in(text: str, town: TownSetting, bindings: Sequence[NumberBinding]) -> Iterator[str]:
-    """Yield the codes that a text needs: settled figures, offers and the parts of rates."""
+    """Yield the figure codes to count for a text: identified, suggested and filtered ones."""
     yield from codes_to_count(bindings)
     if text and town.remembered:
         for phrase in phrases_of(text, parse(text).slots):
@@ -160,7 +160,7 @@ def _last_years_text(place: Township | County, year: int) -> str:
 
 
 def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
-    """The editions of that year and the one before, the last ones first."""
+    """Return the signed office-wide papers of that year and the one before, newest first."""
     reports = _reports(place).exclude(book__in=KINDS_BY_SLUG)
     signed = Edition.objects.filter(report__in=reports, report__year__in=(year - 1, year))
     stored = signed.order_by("-signed_at").values_list("paragraphs", "first", "last")
@@ -170,7 +170,7 @@ def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
 
 
 def newest_template(township: Township) -> Template | None:
-    """The past report that this office writes from, if it has kept one."""
+    """Return the township's most recently stored template, or None."""
     return Template.objects.filter(township=township).first()
 
 
@@ -201,13 +201,13 @@ def _reports(place: Township | County) -> QuerySet[Report]:
 
 
 def reports_of(place: Township | County, year: int) -> QuerySet[Report]:
-    """The newest first, each with its last `edition`; their texts are not read."""
+    """Return a year's reports, last edited first, with their last `edition` and no text."""
     reports = _reports(place).filter(year=year).defer("document", "pressed")
     return reports.annotate(edition=Max("editions__number")).order_by("-edited_at", "-pk")
 
 
 def papers_of_town(township: Township) -> QuerySet[Report]:
-    """Return those of all years, newest first, each with its last `edition` and `is_signed`."""
+    """Return a town's reports of all years, newest first, with `edition` and `is_signed`."""
     is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
     papers = _reports(township).defer("document", "pressed", "source")
     papers = papers.annotate(edition=Max("editions__number"), is_signed=is_signed)
@@ -251,7 +251,7 @@ def earlier_of(report: Report) -> EarlierReport:
 def load_report_context(
     report: Report, codes: Iterable[str] = (), facts: ReportFacts | None = None
 ) -> ReportContext:
-    """Return what a stored report is reviewed against, with the figures that `codes` name."""
+    """Load the values and check results for reviewing a report, plus the figures `codes`."""
     facts = facts or recent_facts(ReportScope.of_report(report))
     checked = check_report(report, facts)
     context = load_draft_context(draft_of_report(report), facts, report.year, codes, checked)
@@ -281,10 +281,10 @@ def borrowed_in(report: Report, facts: ReportFacts) -> list[BorrowedWords]:
 
 
 def check_report(report: Report, facts: ReportFacts) -> tuple[CheckedSentence, ...]:
-    """Check the sentences that a person or a model wrote against their facts.
+    """Return the check results of the sentences that a person or a model wrote in a report.
 
-    A sentence that was carried over from another paper is among them if one of its values differs
-    or has a link, or if a model remarked on it.
+    A sentence carried over from another paper is included if one of its values differs or has a
+    link, or if a model remarked on it.
     """
     own, carried = _identities_to_check(report)
     checked = checked_sentences(report, facts) if own or carried else ()
@@ -296,7 +296,7 @@ def check_report(report: Report, facts: ReportFacts) -> tuple[CheckedSentence, .
 
 
 def _identities_to_check(report: Report) -> tuple[set[str], set[str]]:
-    """Return those of the sentences written here, and of those carried over with a number."""
+    """Return two sets of sentence identities: written here, and carried over with a number."""
     document = document_of(report)
     carried = _carried_sentences(document.draft, with_all_prose=bool(document.links))
     return {*own_notes(document.draft, document.notes)}, {one.identity for one in carried}
@@ -344,7 +344,7 @@ def _carried_sentences(draft: Draft, *, with_all_prose: bool) -> Iterator[DraftS
 
 
 def _second_readings(report: Report) -> dict[str, str]:
-    """Return the remark on each sentence that was read again; empty where there was none."""
+    """Return a reviewing model's latest remark on each sentence it read, by key; "" if none."""
     readings: dict[str, str] = {}
     for sentences, remarks in report.second_readings.values_list("sentences", "remarks"):
         readings = dict.fromkeys(sentences, "") | readings | remarks
@@ -358,7 +358,7 @@ def load_draft_context(
     codes: Iterable[str] = (),
     checked: tuple[CheckedSentence, ...] = (),
 ) -> ReportContext:
-    """Return what a draft is reviewed against; it need not be stored."""
+    """Load the values and name findings needed to review a draft, stored or not."""
     counted = _with_chips(draft, facts, year, codes, text_to_bind(draft, checked))
     outlook = (*draft.starts, len(draft.text))[outlook_start(draft)]
     return replace(
@@ -444,9 +444,10 @@ def dress_of(paper: Report | Edition) -> ReportLetterhead:
 
 
 def is_borrowed(template: Template) -> bool:
-    """As the clerk said; otherwise whether it names another town, or none, as its own.
+    """Return whether a template is another office's text.
 
-    A county's template is made to be filled.
+    The clerk's statement decides. Without one, it is if it names another town as its author or has
+    a blank for the town in its title. A county's template is not.
     """
     if template.is_borrowed is not None or template.township is None:
         return bool(template.is_borrowed)

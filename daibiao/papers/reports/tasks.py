@@ -14,7 +14,7 @@ from daibiao.papers.reports.models import Report
 
 @task()
 def answer_reading(request: int) -> None:
-    """Send the request for links, and store the answer's links and remarks with the report."""
+    """Send a queued review request to the model, and store its links and remarks."""
     answer.call(request)
     answered = ModelRequest.objects.filter(pk=request, state=State.DONE, is_settled=False)
     row = answered.first()
@@ -32,7 +32,7 @@ def answer_reading(request: int) -> None:
 
 
 def _sender(request: ModelRequest, report: Report) -> Author:
-    """Return who sent it, with the right to write this report that was checked then."""
+    """Return an Author for the request's sender, who could write the report when sending."""
     return Author(
         user=request.user,
         name=request.context.get("sender", report.edited_by),

@@ -100,7 +100,7 @@ def format_value(value: Number | str | list[str] | None) -> str:
 
 
 def as_cell(value: Number | str | list[str] | None, basis: Basis) -> Number | str | None:
-    """Return a total for a workbook. A floor is text, so that nobody adds it up as a total."""
+    """Return a total for a workbook cell; a lower bound is text, so that nobody sums it."""
     if isinstance(value, list) or (basis.prefix and value is not None):
         return basis.prefix + format_value(value)
     return value
