@@ -17,16 +17,16 @@ def link_to(code: str) -> Link:
 
 @dataclass(frozen=True, kw_only=True)
 class NumberBinding:
-    """A number with the `figure` that settles it, or with None and only `offers`.
+    """One number or blank of a text, with the code of the figure that it states.
 
-    The offers come best first, and begin with the figure if there is one. The first is highlighted
-    if the binding `is_likely`, and is a mere fallback unless it `may_be_recorded`.
-    `why` is what speaks against filling it in, and `selection` has the
-    rows that the text speaks of here. A figure that `is_chosen` is a person's earlier choice, and
-    one that `is_cell` was read by its table's headings. `also_true` are other figures that the
-    same words may mean; with `is_either` they speak as much for those. `compared_slot` is the
-    number with which a comparison is made, and `per` a 万 that only the column's heading states.
-    `words` are those of its clause.
+    `figure` is None if that is not certain. `offers` are the candidates, best first, and begin with
+    the figure if there is one. The first is highlighted if the binding `is_likely`, and is a mere
+    fallback unless it `may_be_recorded`. `why` is the reason not to fill the value in, and
+    `selection` limits the records counted. A figure that `is_chosen` is a person's earlier choice,
+    and one that `is_cell` was read from table headings. `also_true` are other figures that the same
+    words may mean; with `is_either` they are equally likely. `compared_slot` is the number with
+    which a comparison is made, and `per` a 万 that only the column's heading states. `words` is the
+    text of the clause.
     """
 
     slot: Slot
@@ -46,18 +46,18 @@ class NumberBinding:
 
     @property
     def code(self) -> str:
-        """The figure, or "" if the number is not settled."""
+        """The figure's code, or "" if no figure is certain."""
         return self.figure or ""
 
     @property
     def codes(self) -> tuple[str, ...]:
-        """The figure, and then those that are offered."""
+        """The figure's code, then the codes of the offered figures, without repeats."""
         offered = (link.operands[0].key for link in self.offers if not link.formula)
         return tuple(dict.fromkeys(filter(None, (self.figure, *offered))))
 
     @property
     def best(self) -> str:
-        """The figure, or else the first that is offered; "" if there is none."""
+        """The figure's code, or else the first offered code; "" if there is none."""
         return "".join(self.codes[:1])
 
     @property
@@ -70,6 +70,6 @@ class NumberBinding:
         return self.is_cell and not self.slot.unit
 
     def rejected(self, why: str) -> NumberBinding:
-        """Return the binding with its figure as no more than an offer."""
+        """Return a copy whose figure is demoted to the first suggestion, for the reason `why`."""
         offers = tuple(dict.fromkeys((*map(link_to, self.codes[:1]), *self.offers)))
         return replace(self, figure=None, offers=offers, is_likely=False, why=why)

@@ -29,13 +29,13 @@ _OWNER_NOUN = lazy_re("(?:人大)?(?:代表)?(?:小组|之家|联络站|村|社�
 
 
 class SelectionCarrier:
-    """Applies the words of one text to a selection."""
+    """Updates a `RowSelection` with each time, name and actor that a text mentions."""
 
     def __init__(self, text: str, town: TownSetting) -> None:
         self.text, self.town, self.times = text, town, TimeReader(text, town)
 
     def words(self, start: int, end: int) -> list[Word]:
-        """Return the words of a line, in which the name of a session is one word."""
+        """Split `text[start:end]` into words, keeping a congress session's name as one word."""
         words, at = [], start
         for named in (one for last, one in self.times.session_names.items() if start < last <= end):
             words += words_of(self.text, at, named.start(), self.town.names)
@@ -55,7 +55,7 @@ class SelectionCarrier:
         return ""
 
     def after(self, selection: RowSelection, word: Word, clause: Sequence[Word]) -> RowSelection:
-        """Return the selection after one word of this clause."""
+        """Return the selection updated by one word of the clause: a time, name, plan or actor."""
         written = self.text[word.start : word.end]
         if word.role is Role.WHEN:
             return self._after_time(selection, word, clause)
@@ -82,7 +82,10 @@ class SelectionCarrier:
     def _after_time(
         self, selection: RowSelection, word: Word, clause: Sequence[Word]
     ) -> RowSelection:
-        """Several months in one clause, as in 3月和9月, narrow to none of them."""
+        """Return the selection limited to the time that a word names.
+
+        If the clause lists several months (3月和9月), the selection is limited to none of them.
+        """
         dated = self.times.after_time(selection, word)
         if word.meaning == _YEAR and selection.is_guessed and selection.is_placed_in_passing:
             dated = replace(dated, names=(), is_placed_in_passing=False)  # 到某村观摩。全年共……
@@ -99,7 +102,7 @@ class SelectionCarrier:
         return is_name and bool(_OWNER_NOUN.match(self.text, noun.start, noun.end))
 
     def _after_actor(self, selection: RowSelection, word: Word, written: str) -> RowSelection:
-        """Apply the first word of a clause, which may say whose numbers follow."""
+        """Return the selection for the actor that opens a clause: the town, its chair or others."""
         if word.role is Role.TOWN or (word.meaning == _PRESIDIUM and selection.is_guessed):
             of_town = _only_of(selection, None)
             # It also ends an earlier sentence's day or session, but not its half of the year.
@@ -120,7 +123,11 @@ class SelectionCarrier:
     def _after_name(
         self, selection: RowSelection, word: Word, clause: Sequence[Word]
     ) -> RowSelection:
-        """An owner replaces the earlier ones, except in a list and a deputy who goes elsewhere."""
+        """Return the selection limited to the person, group, place or unit that a word names.
+
+        A person, group or place replaces those named earlier, unless they form a list. A deputy
+        stays selected when only a place or group follows. A name before 等 is just an example.
+        """
         name = self.town.names[word.meaning]
         if any(one.meaning == "等" and one.start >= word.end for one in clause):
             return selection  # an example
@@ -143,7 +150,10 @@ class SelectionCarrier:
 
 
 def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
-    """Return what outlasts a comma: no requirement, unless a colon follows, and no 年初."""
+    """Return the selection that still applies after a comma.
+
+    年初 ends there, and so does an aim or a requirement unless `stop` is a colon.
+    """
     has_ended = _meaning_of(selection.plan) in _OF_ONE_CLAUSE and stop.meaning not in "：:"
     return replace(
         selection,
@@ -155,7 +165,7 @@ def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
 
 
 def next_sentence(selection: RowSelection, above: RowSelection, topic: Name = ()) -> RowSelection:
-    """Return what outlasts a full stop, as a guess.
+    """Return the selection that the next sentence inherits; inherited limits are marked as guessed.
 
     `above` is the heading's selection, and `topic` the name with which the paragraph opens.
     """
@@ -178,7 +188,7 @@ def next_sentence(selection: RowSelection, above: RowSelection, topic: Name = ()
 
 
 def _without_myself(word: Word) -> Word:
-    """In a paper on one deputy, 我 says nothing new."""
+    """Turn 我 or 本人 into a filler word: in a paper on one deputy it narrows nothing."""
     return replace(word, role=Role.IDLE, meaning="了") if word.meaning in _MYSELF else word
 
 
@@ -195,7 +205,7 @@ def _is_unit(name: Name) -> bool:
 
 
 def is_free_text(name: Name) -> bool:
-    """Whether it is only what somebody typed in a column, such as a teacher, and no proper name."""
+    """Whether a name is only a value typed in a free-text column (教师), not a proper name."""
     return all(named.kind in FREE_TEXT_CATEGORIES for named in name)
 
 
@@ -204,5 +214,5 @@ def _is_person(name: Name) -> bool:
 
 
 def _only_of(selection: RowSelection, subject: Subject | None) -> RowSelection:
-    """Return the selection for this subject, or for the town, whoever was named before."""
+    """Return the selection with earlier names dropped, for `subject` or (None) the whole town."""
     return replace(selection, subject=subject, names=(), other_actor="", part="")

@@ -26,11 +26,11 @@ _HINTS = {"year": "今年", "sofar": "今年"}
 
 @dataclass(frozen=True, kw_only=True)
 class NumberClause:
-    """A number with the words `before` and `after` it, as far as they are its own.
+    """A number or blank with the words `before` and `after` it that describe it.
 
-    `shared` are those between it and a neighbour that may belong to either. `lead_in` are the words
-    of its statement before its clause, `earlier` the meanings of each clause before it, the nearest
-    first, and `written` its clause with □ for the number.
+    `shared` are words between it and a neighbouring number that may describe either. `lead_in` are
+    the words of its sentence before its clause, `earlier` the word meanings of each previous
+    clause, the nearest first, and `written` the clause's text with □ for the number.
     """
 
     slot: Slot
@@ -64,12 +64,12 @@ class NumberClause:
 
     @property
     def says_whole(self) -> bool:
-        """Whether it speaks of the whole town, whatever was told before."""
+        """Whether a word for the whole town, such as 全镇, stands before the number."""
         return any(word.role is Role.TOWN for word in self.before)
 
     @property
     def begins_anew(self) -> bool:
-        """Whether 全镇 or 全年 ends what was carried from the numbers before it."""
+        """Whether the clause has 全镇 or 全年, which cancels the filters of earlier numbers."""
         return self.says_whole or self.has("year")
 
 
@@ -79,7 +79,7 @@ def meanings_of(words: Iterable[Word]) -> Meanings:
 
 
 def is_declared(word: Word) -> bool:
-    """Whether it is a word of some figure's, filler, or what a selection takes up."""
+    """Whether the reader understands a word: a known noun, verb, filler, time, name or stop."""
     is_filler = word.role is Role.IDLE and word.meaning in FILLER
     return is_filler or word.role in _CONTENT or word.role in _TAKEN_UP or word.role in _STOPS
 
@@ -89,10 +89,13 @@ def _hint_of(word: Word) -> str:
 
 
 class ParagraphWalk:
-    """Walks one paragraph. The caller may set `selection` after each clause that it is given."""
+    """Splits a paragraph into one clause per number, updating `selection` as it goes.
+
+    The caller may replace `selection` after each yielded clause.
+    """
 
     def __init__(self, carrier: SelectionCarrier, paragraph: ScopedParagraph, text: str) -> None:
-        """`text` has the numbers, which the carrier's text lacks."""
+        """`text` is the paper's full text; in the carrier's copy the numbers are blanked out."""
         self._carrier, self._paragraph, self._text = carrier, paragraph, text
         self.selection = paragraph.selection
         self._lead_in: list[Word] = []
@@ -100,7 +103,7 @@ class ParagraphWalk:
         self._has_topic, self._subject_at = False, paragraph.end
 
     def clauses(self, slots: Sequence[Slot]) -> Iterator[NumberClause]:
-        """Yield the clause of each slot, in order."""
+        """Yield the clause around each number or blank, in order."""
         paragraph, run = self._paragraph, list[Word]()
         heading = words_of(paragraph.heading, 0, len(paragraph.heading))
         self._earlier = [meanings_of(heading)]
@@ -137,7 +140,7 @@ class ParagraphWalk:
     def _between_stops(
         self, words: Sequence[Word], slots: Sequence[Slot], start: int, end: int
     ) -> Iterator[NumberClause]:
-        """Share the words between two commas among the numbers there."""
+        """Yield a clause for each number between two punctuation marks, dividing the words."""
         if not slots:
             self._apply(words, words)
             self._remember(meanings_of(words))
@@ -182,7 +185,10 @@ class ParagraphWalk:
             self._earlier = [meanings, *self._earlier[:MAX_EARLIER_CLAUSES]]
 
     def _written(self, slot: Slot, slots: Sequence[Slot], span: tuple[int, int], start: int) -> str:
-        """An item of a list begins at its 、; any other number has all of its clause."""
+        """Return the clause's text with □ for this number and # for any other.
+
+        An item of a list begins after its 、; any other number gets the clause from its start.
+        """
         first = span[0] if self._text.endswith("、", 0, span[0]) else start
         written = ""
         for one in (one for one in slots if first <= one.start < span[1]):
@@ -192,7 +198,7 @@ class ParagraphWalk:
 
 
 def _names_some_rows(words: Sequence[Word], text: str) -> bool:
-    """Whether a clause has a quoted name, a kind of rows, or a particular deputy."""
+    """Whether a clause limits the records meant: by a quoted name, a topic or a deputy's name."""
     is_quoted = bool(words) and "“" in text[words[0].start - 1 : words[-1].end]
     pairs = pairwise(words)
     has_name = any(
@@ -203,9 +209,9 @@ def _names_some_rows(words: Sequence[Word], text: str) -> bool:
 
 
 def _own_words(behind: Sequence[Word], slot: Slot, *, is_last: bool) -> tuple[list[Word], int]:
-    """Return a number's share of the words behind it, and where those of the next one begin.
+    """Return the words after a number that describe it, and the offset where the next one's begin.
 
-    In a list its share ends at the 、 or 和. Otherwise it is the noun that the number counts.
+    In a list they end at the 、 or 和. Otherwise they are just the noun that the number counts.
     """
     if is_last:
         return [*behind], slot.end

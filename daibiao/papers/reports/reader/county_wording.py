@@ -18,10 +18,10 @@ _QUANTITY = re.compile(r"(?:\d|[XxＸ×＿_]{2,})\s?(?![\s年月日\d.XxＸ×＿
 
 
 def to_town_wording(text: str) -> str:
-    """The text of a county as a town would write it: 全镇 for 全县.
+    """Rewrite a county's text in a town's words (全县 → 全镇), keeping its length.
 
-    What the standing committee itself has counted is no sum of its towns: a sentence with such a
-    number keeps it as the one who did it.
+    县人大常委会 is kept in a sentence with a number: that is the committee's count, not a sum of
+    its towns.
     """
     for county, town in COUNTY_TO_TOWN:
         text = text.replace(county, town)

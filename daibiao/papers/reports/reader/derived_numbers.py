@@ -48,7 +48,10 @@ _LAST_YEARS = lazy_re("^(?:去年|上年度?)(?:同期|全年)?[为是有]?□")
 def read_derived(
     unread: NumberBinding, clause: NumberClause, labels: Labels, earlier: EarlierNumbers
 ) -> NumberBinding | None:
-    """Return the binding with that figure; None if the clause counts rows of its own."""
+    """Bind a number derived from the previous one: a share, a change or last year's value.
+
+    Return None if the clause is an independent count, and `unread` if no figure fits.
+    """
     label, probability = labels[0]
     is_change = clause.has("change") or label == CHANGE
     if not earlier.numbers:
@@ -88,9 +91,10 @@ def read_derived(
 
 
 def named_share(clause: NumberClause, earlier: EarlierNumbers) -> str:
-    """Return the share whose part and whole only words name: A类占办复总数的XX%; else "".
+    """Return the code of a share whose part and whole are named in words, or "".
 
-    A second percentage in the same clause, as in 变为XX%, is the same share at its own time.
+    Example: A类占办复总数的XX%. A second percentage in the same clause, as in 变为XX%, is the same
+    share for another period.
     """
     if clause.slot.unit not in PERCENT_SIGNS:
         return ""
@@ -108,7 +112,7 @@ def _counts_named(words: Sequence[Word]) -> list[str]:
 
 
 def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -> tuple[str, bool]:
-    """Return the code of a share, and whether its words and both of its numbers are certain."""
+    """Return the code of a percentage of earlier numbers, and whether that reading is certain."""
     choices, total = clause.words.own & CHOICES, (earlier.whole or last).code
     if choices and figure_of(total) and (part := with_choices(total, choices)):
         return share_code_in(part, [total]), False  # 其中道路交通方面的占XX%
@@ -124,26 +128,29 @@ def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -
 
 
 def _are_siblings(code: str, other: str) -> bool:
-    """Whether they count different topics, so that neither is a whole of the other."""
+    """Whether two figure codes filter by different topics, so neither contains the other."""
     topics = [_TOPIC.findall(one) for one in (code, other)]
     return all(topics) and topics[0] != topics[1]
 
 
 def _is_narrowed_apart(number: EarlierNumber, part: EarlierNumber) -> bool:
-    """Whether it is of another statement, and has a condition that the part lacks."""
+    """Whether `number` is in another sentence than `part` and has a filter that `part` lacks."""
     conditions, own = ({*one.code.split("@")[1:]} for one in (number, part))
     return number.statement != part.statement and not conditions <= own
 
 
 def _may_be_whole(number: EarlierNumber) -> bool:
-    """In 已解决4件，占20%；正在解决12件，占60% the 4 are no whole of the 12."""
+    """Whether an earlier number is a total that can be the denominator of a share.
+
+    In 已解决4件，占20%；正在解决12件，占60% the 4 is not the denominator of the 12.
+    """
     base = base_of(number.code)
     is_of_all = is_total(base) or base in SUBSETS or register_of(base) == ROSTER or is_query(base)
     return number.whole is None and (is_of_all or base in _HANDED_ON)
 
 
 def _holds_as_written(share: Slot, part: Slot, whole: Slot) -> bool:
-    """Where all three numbers are written, they must bear the share out."""
+    """Whether part ÷ whole is within one point of the percentage; True if any is a blank."""
     match share.value, part.value, whole.value:
         case int() | float() as percent, int() | float() as above, int() | float() as below:
             return bool(below) and abs(100 * above / below - percent) < 1

@@ -18,7 +18,7 @@ _ENDS_IN_A_NEGATION = lazy_re("(?:未能?|没有?|不)$")
 
 
 def doubt_of_rows(clause: NumberClause, code: str, not_narrowed_to: str) -> str:
-    """Return why the text may speak of other rows than the figure counts, or ""."""
+    """Return a warning that the clause may mean other records than the figure counts, or ""."""
     if "主席" in words_of_figure(code)[0]:  # 人大主席列席党委会 is the town's figure
         return replace(clause.selection, other_actor="").doubt
     if not_narrowed_to:
@@ -31,14 +31,14 @@ def doubt_of_rows(clause: NumberClause, code: str, not_narrowed_to: str) -> str:
 
 
 def _is_of_the_presidium(clause: NumberClause) -> bool:
-    """Whether the presidium was named more lately than a session of the congress."""
+    """Whether the presidium was mentioned more recently than a session of the congress."""
     told = (clause.words.own, *clause.earlier)
     last = next((one for one in told if one & (_PRESIDIUM | _CONGRESS)), _CONGRESS)
     return last.isdisjoint(_CONGRESS) and clause.selection.session is None
 
 
 def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:
-    """Return which word of the clause speaks against the figure, or ""."""
+    """Return a warning that a word of the clause contradicts the figure, or ""."""
     if (negated := negated_word(clause, text)) and f"={NOT}" not in code:
         return f"这里写着“{text[negated.start - 1 : negated.end]}”，请核对数的是什么"
     allowed, forbidden = words_of_figure(code)
@@ -58,7 +58,7 @@ def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:
 
 
 def _counts_a_later_act(clause: NumberClause, text: str) -> bool:
-    """In 主席团先后4次组织…… nothing but an actor stands before the times of what follows."""
+    """Whether a 次 counts the action after it, with only an actor named: 主席团先后4次组织……."""
     goes_on = text[clause.slot.end : clause.slot.end + 1].isalpha()
     return clause.slot.unit == "次" and goes_on and clause.words.own <= USUAL_ACTORS
 

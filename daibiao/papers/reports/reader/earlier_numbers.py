@@ -30,9 +30,9 @@ _WIDER_NUMERATORS = {"disputes.settled_of_found": "disputes.settled"}
 
 @dataclass(frozen=True)
 class EarlierNumber:
-    """A number with the code that it most likely has.
+    """A number already read in this paragraph, with its likeliest figure code.
 
-    `statement` is where its statement begins, and `whole` the total of which it is a part.
+    `statement` is the offset of its sentence, and `whole` the total of which it is a part.
     """
 
     binding: NumberBinding
@@ -50,7 +50,7 @@ class EarlierNumber:
 
 
 class EarlierNumbers:
-    """`numbers` are those of the paragraph, and `whole` is the total before the last 其中."""
+    """Tracks the `numbers` read so far in a paragraph, and the total (`whole`) before 其中."""
 
     def __init__(self, text: str, referred_to: EarlierNumber | None = None) -> None:
         """`referred_to` is the total of an earlier paragraph with which this one goes on."""
@@ -63,7 +63,7 @@ class EarlierNumbers:
         return [one for one in self.numbers if one.statement == self._statement]
 
     def enter(self, clause: NumberClause) -> None:
-        """Move on to the next clause."""
+        """Update the current sentence and the current total for the next number's clause."""
         words = [*clause.lead_in, *clause.before]
         statement = words[0].start if words else clause.slot.start
         counts = [one for one in self.numbers if one.binding.slot.unit not in PERCENT_SIGNS]
@@ -75,7 +75,7 @@ class EarlierNumbers:
             self.whole = (is_new_statement and counts[-1].whole) or counts[-1]
 
     def _opens_parts(self, word: Word) -> bool:
-        """Whether it is 其中, or the 中 of 8次会议中，有3次."""
+        """Whether a word starts the breakdown of a total: 其中, or the 中 of 8次会议中，有3次."""
         return word.meaning == "其中" or self._text.startswith("中，", word.end - 1)
 
     def add(self, binding: NumberBinding, code: str) -> None:
@@ -85,7 +85,11 @@ class EarlierNumbers:
         return self.whole is not None and register_of(self.whole.code) == register_of(code)
 
     def is_certain_part(self, code: str, as_part: str) -> bool:
-        """Whether 其中 can refer to one settled total only, whose rows `as_part` has taken up."""
+        """Whether `code` is certainly a part of the total before 其中.
+
+        That total must be certain and the only one that 其中 can refer to, and `as_part` (the code
+        with the total's filters) must reflect it.
+        """
         whole = self.whole
         if whole is None or not (whole.is_settled and self.is_part(code)):
             return False
@@ -97,7 +101,7 @@ class EarlierNumbers:
         return as_part != code or needs_no_filter or register_of(code) == ROSTER
 
     def as_part(self, code: str, clause: NumberClause) -> str:
-        """Return the code for the rows of the total before 其中, or of a subset just counted."""
+        """Return the code with the filters of the total before 其中, or of a prior subset."""
         whole = self.whole or self._subset_before(code, clause)
         if whole is None or is_query(whole.code) or AGAINST in whole.code:
             return code
@@ -111,7 +115,10 @@ class EarlierNumbers:
         return code
 
     def rows_of_rate(self, code: str, clause: NumberClause) -> str:
-        """Return the name of a subset just counted, if this is the rate of its whole register."""
+        """Return the name of a subset counted earlier in the sentence that a rate may refer to.
+
+        Return "" unless `code` is a rate over the whole register of that subset.
+        """
         if code not in BY_CODE or BY_CODE[code].kind is not Kind.RATE or clause.begins_anew:
             return ""
         alike = (one for one in self.of_statement if register_of(one.code) == register_of(code))
@@ -119,9 +126,10 @@ class EarlierNumbers:
         return next((BY_CODE[subset].name for subset in subsets), "")
 
     def quotient_for(self, code: str) -> str:
-        """Return the share that the statement's counts give for a rate with another base, or "".
+        """Return the code of the ratio of two counts in the sentence that a rate may mean, or "".
 
-        In 收到建议24件，已办结17件，办结率 the rate's own base, those handed over, is not stated.
+        It applies if the rate's defined denominator is not stated: 收到建议24件，已办结17件，办结率
+        does not say how many were handed over.
         """
         rate = figure_of(code)
         stated = [one.code for one in self.of_statement if figure_of(one.code)]
@@ -139,7 +147,10 @@ class EarlierNumbers:
         return share if whole and figure_of(share) else ""
 
     def _subset_before(self, code: str, clause: NumberClause) -> EarlierNumber | None:
-        """In 确定重点建议5件，已办结3件 the second number is a step of the first one's rows."""
+        """Return the subset counted earlier in the sentence to which this count belongs, or None.
+
+        In 确定重点建议5件，已办结3件 the 3 are among the 5.
+        """
         if clause.begins_anew or clause.words.own & CHOICES or base_of(code) in SUBSETS:
             return None
         has_verb = any(word.role is Role.ACT for word in clause.own)
@@ -160,7 +171,7 @@ def _within(code: str, outer: Figure) -> str:
 
 
 def total_of(figure: Figure) -> Figure:
-    """Return its register's total, which the catalogue lists before the parts."""
+    """Return the total of a figure's register: the first figure with the same source and unit."""
     alike = (one for one in FIGURES if (one.source, one.unit) == (figure.source, figure.unit))
     return next(alike, figure)
 

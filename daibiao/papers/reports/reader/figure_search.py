@@ -64,7 +64,7 @@ Names = Mapping[Holds, Sequence[str]]
 
 @dataclass(frozen=True)
 class FigureMatch:
-    """The figures, best first. If the match `is_sure` there is one, and it needs no question."""
+    """The figures that a query may mean, best first; with `is_sure`, the one certain match."""
 
     figures: tuple[Figure, ...] = ()
     is_sure: bool = False
@@ -181,7 +181,10 @@ def ask_figures(
 
 
 def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
-    """Return the lists of the best figure's register; a sum or rate has none of its own."""
+    """Return variants of the best figure's register that list names or dates instead of counting.
+
+    The register's total is added because a sum or a rate has no such variant.
+    """
     same_register = [figure for figure in figures if figure.source.name == figures[0].source.name]
     whole = [
         figure for figure in FIGURES if same_register and figure.source == same_register[0].source
@@ -211,7 +214,10 @@ def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
 
 
 def _filtered_code(figure: Figure, places: Mapping[Holds, str], words: str) -> str:
-    """Return the code with the places, and the choices that the words name; "" if it lacks one."""
+    """Return the figure's code filtered by `places` and by category labels found in `words`.
+
+    Return "" if the figure cannot be filtered by one of them.
+    """
     if AGAINST in figure.code or is_query(figure.code):
         return "" if places else figure.code
     code, columns = figure.code, filter_columns(require_figure(base_of(parts_of(figure.code)[0])))
@@ -232,13 +238,13 @@ def _filtered_code(figure: Figure, places: Mapping[Holds, str], words: str) -> s
 
 
 def _search_as_sentence(words: str) -> list[str]:
-    """The figures that words ask for as a sentence with a blank: 培训多少场次."""
+    """Return figure codes found by reading a question (培训多少场次) as a sentence with a blank."""
     text = f"{_HOW_MANY.sub('XX', words)}。"
     return [code for one in name_figures(text) if one.may_be_recorded for code in one.codes[:3]]
 
 
 def _search_by_bigrams(words: str) -> list[str]:
-    """The figures that share pairs of characters with the words, the likeliest first."""
+    """Return the codes of figures that share character pairs with the words, best first."""
     query = _bigrams(_STOP_WORDS.sub("", _HOW_MANY.sub("", words)))
     scores = []
     for place, figure in enumerate(FIGURES):

@@ -102,9 +102,10 @@ _WITH_ANOTHER_TIME = lazy_re("[比较].{0,4}(?:季|届|次|月|半年)|环比")
 
 @dataclass(frozen=True)
 class BlankContext:
-    """`clause` are the words from the last number or comma up to the next, without the number.
+    """The text around a number or blank, used to turn a classifier label into figure codes.
 
-    `earlier` are the codes of the paper's numbers before it, the nearest first.
+    `clause` runs from the previous number or comma to the next, without the number. `earlier` are
+    the figure codes of the paper's previous numbers, the nearest first.
     """
 
     clause: str
@@ -116,7 +117,7 @@ class BlankContext:
 
 
 def labels_at(text: str, slot: Slot, paragraph: int, previous: str) -> Labels:
-    """Return the classifier's labels for a number of the paragraph that begins at that offset."""
+    """Return the classifier's labels for a number; `paragraph` is its paragraph's offset."""
     first = max(text.rfind("\n", 0, paragraph) + 1, slot.start - CHARS_BEFORE)
     after = text[slot.end : slot.end + CHARS_AFTER].partition("\n")[0]
     title = text[:CHARS_BEFORE].partition("\n")[0]
@@ -125,7 +126,7 @@ def labels_at(text: str, slot: Slot, paragraph: int, previous: str) -> Labels:
 
 @lru_cache(maxsize=4096)  # each edit reads the whole paper again, of which little has changed
 def likely_labels(before: str, unit: str, after: str, title: str, previous: str) -> Labels:
-    """Return the first label that fits the unit, and the others that are not wholly unlikely."""
+    """Return the classifier's top labels that fit the unit, each with its probability."""
     before, after = _REVIEW_MARK.sub("", before), unit + _REVIEW_MARK.sub("", after)
     ranked = rank_labels(before, after, title=title, previous=previous)
     fitting = [
@@ -140,7 +141,10 @@ def fits_unit(link: Link, unit: str) -> bool:
 
 
 def _has_unit(own: str, written: str) -> bool:
-    """A count may be said in many measure words, but rates, money and people only in their own."""
+    """Whether the `written` measure word fits a figure whose unit is `own`.
+
+    Counts accept many measure words; rates, money and people only their specific ones.
+    """
     said = written.lstrip("余多")
     if not said or (said in {"万", "亿"} and own in {"元", "人"}):
         return True
@@ -154,7 +158,10 @@ def _has_unit(own: str, written: str) -> bool:
 
 
 def links_of_label(label: str, blank: BlankContext) -> list[Link]:
-    """Return what the label may count here, the likeliest first; nothing for `none` and `plan`."""
+    """Return links to the figures that a classifier label may mean here, the likeliest first.
+
+    The labels `none` and `plan` give no links.
+    """
     if any(code.startswith("deputy_reports.") for code in blank.earlier[:1]):
         label = _OF_REPORTS_TO_VOTERS.get(label, label)
     if pattern := _SATISFACTION_RATES.get(label):
@@ -202,7 +209,11 @@ def _query(register: str, conditions: Mapping[str, Sequence[str]]) -> str:
 
 
 def _of_roster(split: Mapping[str, Sequence[str]], blank: BlankContext) -> Iterator[str]:
-    """Yield the split of the level last spoken of, or else of the town's own; then the other."""
+    """Yield two query codes for the deputies who match `split`: at one level, and at all levels.
+
+    The level is the one last counted in the text, or else the township's. The all-levels code comes
+    first if the text last counted all levels.
+    """
     whole = blank.latest_of([*_LEVELS, _ALL_LEVELS])
     of_level = {roster.LEVEL: [_LEVELS.get(whole, Level.TOWNSHIP)], **split}
     both = (split, of_level) if whole == _ALL_LEVELS else (of_level, split)
@@ -231,7 +242,7 @@ def _by_category(blank: BlankContext) -> Iterator[str]:
 
 
 def _by_topic(total: str, blank: BlankContext) -> list[str]:
-    """Return the total for the clause's topics. 其他 means those that the list has not named."""
+    """Return the code of `total` filtered by the clause's topics; 其他 means all not yet listed."""
     short = "".join(_SHORT_TOPIC_LIST.findall(blank.clause))
     named = [
         *topics_named_in(blank.clause),
@@ -266,7 +277,10 @@ def _all_inspections(blank: BlankContext) -> list[str]:
 
 
 def share_code_in(part: str, stated: Sequence[str]) -> str:
-    """Return the share of a figure in the first `stated` total that fits, or else in its own."""
+    """Return the code of `part` as a share of the first fitting `stated` total.
+
+    Its register's total is the fallback. Return "" for a rate or an unknown code.
+    """
     figure = figure_of(part)
     if figure is None or figure.kind is Kind.RATE:
         return ""
@@ -295,7 +309,7 @@ def _usual_whole(part: Figure) -> str:
 
 
 def change_code(code: str, clause: str, unit: str) -> str:
-    """Return the figure's change against last year; "" if the clause names another time."""
+    """Return the code of a figure's change from last year; "" if compared with another time."""
     ways = (FEWER, DROP) if _FELL.search(clause) else (MORE, GROWTH)
     return (
         "" if _WITH_ANOTHER_TIME.search(clause) else f"{code}{AGAINST}{ways[unit in {'%', '％'}]}"

@@ -53,7 +53,7 @@ _AND_OTHERS = frozenset({"加上", "连同", "等"})
 
 @dataclass(frozen=True)
 class _Candidate:
-    """A link for the rows that the text speaks of. It `is_exact` if none of them was guessed."""
+    """A link to a figure, filtered as the text says. It `is_exact` if no filter was guessed."""
 
     link: Link
     is_exact: bool = False
@@ -65,7 +65,10 @@ class _Candidate:
 
 
 class MeasureReader:
-    """Reads one clause of `text`, with the classifier's labels and its paragraph's numbers."""
+    """Decides which figure the number in one clause states, or which figures to suggest.
+
+    It uses the clause's words, the classifier's labels and the paragraph's earlier numbers.
+    """
 
     def __init__(
         self,
@@ -81,10 +84,10 @@ class MeasureReader:
         self._is_label_likely = probability >= LIKELY_PROBABILITY
 
     def read(self, phrase: str, codes: Sequence[str]) -> NumberBinding:
-        """Return the clause's binding.
+        """Return the number's binding: its figure if that is certain, or else only suggestions.
 
-        `phrase` is the key under which its wording may be remembered, and `codes` are those of the
-        paper's last numbers, the nearest first.
+        `phrase` is the key under which a choice for this wording may be remembered, and `codes` are
+        the figure codes of the paper's previous numbers, the nearest first.
         """
         clause, selection = self._clause, self._clause.selection
         unread = NumberBinding(
@@ -137,7 +140,7 @@ class MeasureReader:
         )
 
     def _derived(self, unread: NumberBinding) -> NumberBinding | None:
-        """Return the binding of a share or a change, unless the catalogue has that rate."""
+        """Return the binding of a share or a change; None for a count or a catalogued rate."""
         derived = read_derived(unread, self._clause, self._labels, self._earlier)
         share = "" if derived and derived.offers else named_share(self._clause, self._earlier)
         rate = BY_CODE.get(self._label)
@@ -153,17 +156,20 @@ class MeasureReader:
         return all(map(is_declared, self._clause.own))
 
     def _named(self, worded: Sequence[str]) -> list[str]:
-        """Return the figure whose name is the clause, unless that is wholly another's wording."""
+        """Return the code of the figure whose exact name is the clause, as a list of at most one.
+
+        The list is empty if the clause also fully matches the wording of a figure in `worded`.
+        """
         is_of_another = worded and self._has_only_declared_words
         return [] if is_of_another else figure_named(self._clause.written)
 
     def _is_not_denied(self, code: str) -> bool:
-        """Whether the classifier names the figure, or was never taught it and so has no say."""
+        """Whether the classifier predicts this figure, or has no label for it to predict."""
         is_left_alone = is_untaught(code) and self._has_only_declared_words
         return is_left_alone or label_names(self._label, code)
 
     def _remembered(self, phrase: str, worded: Sequence[str]) -> list[str]:
-        """Return the measure that the town's or its county's signed papers agree on, if any."""
+        """Return [code] if the town's or county's signed papers agree on this phrase, else []."""
         chosen = self._town.remembered.get(phrase, {})
         own, of_county = (
             [without_subject(code) for code, source in chosen.items() if source is wanted]
@@ -179,7 +185,7 @@ class MeasureReader:
         return [] if is_of_another and not has_noun else codes
 
     def _worded(self) -> list[str]:
-        """Return the figures whose wording the clause has. Between registers, the label decides."""
+        """Return the codes whose declared wording matches; the classifier picks among registers."""
         codes, total = match_wordings(self._clause.words), self._earlier.whole
         if total and total.code == _OWN_DEPUTIES:  # 在65名代表中 the women are not of all levels
             codes = [c for c in codes if c.startswith(_OWN_DEPUTIES) or register_of(c) != ROSTER]
@@ -191,7 +197,10 @@ class MeasureReader:
         return [*dict.fromkeys((*named, *rivals))]
 
     def _part_named(self) -> list[str]:
-        """In 收到建议20件，其中道路交通类5件 a choice alone names a part of the total."""
+        """Return the code of the total before 其中, filtered by a category named alone, or [].
+
+        Example: 收到建议20件，其中道路交通类5件.
+        """
         own, total = self._clause.words.own, self._earlier.whole.code if self._earlier.whole else ""
         if not own or not own <= CHOICES or AND in total or figure_of(total) is None:
             return []
@@ -200,10 +209,11 @@ class MeasureReader:
     def _in_order(
         self, confirmed: Sequence[str], worded: Sequence[str], guesses: Sequence[Sequence[Link]]
     ) -> list[Link]:
-        """Return the town's figures that the clause may mean, the likeliest first.
+        """Return links to the figures that the clause may mean, the likeliest first.
 
-        A likely label leads, except over a confirmed wording. A whole wording leads too, if it is
-        of the register of the label or of the total before, or has a verb that the label lacks.
+        A likely classifier label comes first, unless a confirmed wording matches. A fully matched
+        wording also outranks it if it belongs to the register of the label or of the preceding
+        total, or has a verb that the label lacks.
         """
         register, total = register_of(self._label), self._earlier.whole
         registers = {register, register_of(total.code if total else "")} - {ROSTER}
@@ -226,7 +236,7 @@ class MeasureReader:
         return [link for link in dict.fromkeys(links) if fits_unit(link, self._clause.slot.unit)]
 
     def _negated(self) -> list[Link]:
-        """Return 未面商 as the register's rows that 面商 does not count."""
+        """Return a link for a negated verb, or []: 未面商 is all records except the 面商 ones."""
         negated, words = negated_word(self._clause, self._text), self._clause.words
         if negated is None or negated.role is not Role.ACT:
             return []
@@ -240,9 +250,10 @@ class MeasureReader:
     def _for_its_rows(
         self, link: Link, *, is_confirmed: bool = False, is_measure: bool = False
     ) -> _Candidate:
-        """Narrow a link by its clause's words, its occasion, its total and the selection.
+        """Return the link filtered by the clause, a named event, the total and the selection.
 
-        A confirmed wording has the rows that its clause names, unless it `is_measure` alone.
+        A confirmed wording already includes the filters that its clause names, unless `is_measure`
+        says that it only identifies what is counted.
         """
         selection, earlier = self._clause.selection, self._earlier
         if link.formula:
@@ -264,7 +275,7 @@ class MeasureReader:
         return _Candidate(link_to(code), is_exact, not_narrowed_to)
 
     def _of_selection(self, link: Link) -> list[Link]:
-        """Return links without any occasion or total, then also without a time that was guessed."""
+        """Return the link filtered by the selection only, and again without a guessed time."""
         if link.formula:
             return []
         own = self._clause.selection
@@ -272,7 +283,7 @@ class MeasureReader:
         return [link_to(one.narrow(link.operands[0].key, self._town)[0]) for one in (own, undated)]
 
     def _as_said(self, code: str) -> str:
-        """Return the figure with the choices and the subset that the clause itself names."""
+        """Return the code with the category and subset filters that the clause itself names."""
         clause = self._clause
         near = self._text[
             max(0, clause.slot.start - VILLAGE_CHARS) : clause.slot.end + VILLAGE_CHARS
@@ -289,7 +300,10 @@ class MeasureReader:
         return code if clause.selection.names else among_named(code, clause.written) or code
 
     def _on_occasion(self, code: str) -> str:
-        """In 召开座谈会3场，收集意见20条 the opinions are those of the forums."""
+        """Return the code limited to the one type of event that its sentence names, if any.
+
+        In 召开座谈会3场，收集意见20条 the opinions are those collected at the forums.
+        """
         words = [*self._clause.lead_in, *self._clause.before]
         own = [one for one in self._clause.before if one.meaning in _OCCASION_WORDS]
         told = [one.meaning for one in own or words] + ["day"] * self._clause.selection.is_of_a_day
@@ -299,7 +313,10 @@ class MeasureReader:
         return meant.pop() if is_of_one else code
 
     def _is_sure_by_label(self, code: str) -> bool:
-        """Whether the classifier alone may highlight it: some word must be one of the figure's."""
+        """Whether the classifier's label alone is enough to highlight this figure.
+
+        It is not if the clause has an unknown word and none of the figure's words.
+        """
         allowed = frozenset() if "@" in code else words_of_figure(code)[0]
         has_unknown = any(word.role is Role.UNKNOWN for word in self._clause.own)
         lacks_its_words = allowed and allowed.isdisjoint(self._clause.words.own - USUAL_ACTORS)
@@ -310,7 +327,10 @@ class MeasureReader:
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
     def _with_other_readings(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
-        """Add the other figures that the wording may mean: those `listed`, or the figure's own."""
+        """Return the binding with other figures that its wording may mean as `also_true`.
+
+        They are the `listed` codes, or else the alternative declared for this figure.
+        """
         clause = self._clause
         if listed:
             codes = (one.removeprefix(_EITHER) for one in listed)

@@ -43,10 +43,10 @@ _TOWNSHIPS = lazy_re("(?:[全我]县共?有?|[县下]辖)$")
 def name_figures(
     text: str, town: TownSetting = NO_TOWN, chosen: Chosen = NONE_CHOSEN
 ) -> tuple[NumberBinding, ...]:
-    """Return a binding for each number and blank: those of running text, then the bare cells.
+    """Return the figure that each number and blank of a text means: prose first, then bare cells.
 
-    Offsets are those of `text`, however it is spaced. The rows of a `chosen` figure are those of
-    the numbers behind it in its paragraph too.
+    Offsets refer to `text` as given, however it is spaced. The filters of a `chosen` figure also
+    apply to the later numbers of its paragraph.
     """
     tidy = tidy_text(text)
     words = town.normalize(tidy.text)
@@ -58,7 +58,7 @@ def name_figures(
 
 
 def codes_to_count(bindings: Iterable[NumberBinding]) -> Iterator[str]:
-    """Yield every figure that the bindings name or offer, with the two parts of each rate."""
+    """Yield the code of each certain or suggested figure, with the two parts of each rate."""
     for binding in bindings:
         yield from binding.codes
         for figure in filter(None, map(figure_of, (binding.code, *binding.also_true))):
@@ -83,7 +83,7 @@ class _PaperWalk:
         self._cached_from = max((one.end for one in pointing), default=0)
 
     def bindings(self) -> Iterator[NumberBinding]:
-        """Yield one for each slot, in order. Those in headings get no figure."""
+        """Yield a binding for each number and blank, in order; those in headings get no figure."""
         done = 0
         for above, paragraph in zip((None, *self.paragraphs), self.paragraphs, strict=False):
             first, last = (bisect_left(self._starts, at) for at in (paragraph.start, paragraph.end))
@@ -97,7 +97,7 @@ class _PaperWalk:
         yield from (NumberBinding(slot=slot, figure=None) for slot in self._slots[done:])
 
     def _read_once(self, paragraph: ScopedParagraph, numbers: range) -> Sequence[NumberBinding]:
-        """Read a paragraph, unless it was read before with the same words and context."""
+        """Return a paragraph's bindings, from the cache if its words and context are unchanged."""
 
         def read() -> Reading:
             return [*self._read(paragraph, numbers)], self._codes
@@ -119,7 +119,7 @@ class _PaperWalk:
         return bindings
 
     def _without_repeats(self, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
-        """Two numbers of one statement do not both count the same, so neither is settled."""
+        """Yield the bindings, clearing the figure of numbers in one sentence that got the same."""
         document = parse(self._text)
         keys = [(document.statement_start(one.slot.start), one.best) for one in bindings]
         uses = Counter(key for key, one in zip(keys, bindings, strict=True) if one.is_likely)
@@ -127,7 +127,11 @@ class _PaperWalk:
             yield replace(binding, figure=None) if uses[key] > 1 else binding
 
     def _after(self, above: ScopedParagraph | None, paragraph: ScopedParagraph) -> ScopedParagraph:
-        """Doubt a paragraph that may count for whom the one above introduced without a number."""
+        """Return the paragraph, marked as doubtful if the one above ends with a new actor.
+
+        The actor is a deputy, group, home or village named after that paragraph's last number; this
+        paragraph's numbers may be theirs and not the town's.
+        """
         if above is None or above.heading != paragraph.heading:
             return paragraph
         counted = self._slots[: bisect_left(self._starts, above.end)][-1:]
@@ -166,7 +170,7 @@ class _PaperWalk:
         self._numbers = earlier.numbers
 
     def _rows_of(self, total: EarlierNumber, paragraph: ScopedParagraph) -> RowSelection:
-        """Return the paragraph's selection as a guess at the rows of that total."""
+        """Return the selection for a paragraph that refers back to a total (在这18件建议中)."""
         before = total.binding.selection
         if is_total(total.code) and not before.doubt:
             return paragraph.selection
@@ -179,7 +183,7 @@ class _PaperWalk:
 
 
 def _total_in(numbers: Sequence[EarlierNumber], unit: str) -> EarlierNumber | None:
-    """Return the last total with a like measure word, or else the first such count."""
+    """Return the last total with a compatible measure word, else the first such count, or None."""
     alike = (one for one in numbers if unit_score(unit, (one.binding.slot.unit,)))
     counts = [one for one in alike if one.whole is None and figure_of(one.code)]
     totals = [one for one in counts if is_total(base_of(one.code))]
@@ -205,7 +209,10 @@ def _without_numbers(text: str, slots: Sequence[Slot]) -> str:
 
 
 def _as_township_count(text: str, binding: NumberBinding) -> NumberBinding:
-    """Bind 全县12个乡镇, which no town's paper has; 10个乡镇、2个街道 is only a part."""
+    """Rebind the 12 of 全县12个乡镇 to the number of townships; return any other binding as is.
+
+    No town's paper has this figure. 10个乡镇、2个街道 is left alone, since each is only a part.
+    """
     slot = binding.slot
     behind = text[slot.end - len(slot.unit) :]
     is_all = behind.startswith(("个乡镇", "个镇街")) and not behind[3:].startswith(

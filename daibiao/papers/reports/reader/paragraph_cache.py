@@ -15,14 +15,14 @@ _readings: LruCache[tuple[Names, int, Reading]] = LruCache(MAX_PARAGRAPHS)
 
 
 class ParagraphCache:
-    """The readings of one paper. `context` is whatever of the whole paper bears on each."""
+    """Caches the bindings of each paragraph of a paper; `context` is part of every key."""
 
     def __init__(self, town: TownSetting, context: Hashable) -> None:
         self._names = town.names
         self._paper = id(town.names), repr(replace(town, names={})), context
 
     def get(self, paragraph: Hashable, start: int, read: Callable[[], Reading]) -> Reading:
-        """Return the reading of a paragraph at the offset `start`, by `read` only if it is new."""
+        """Return a paragraph's bindings, shifted to offset `start`; call `read` on a cache miss."""
         key = self._paper, paragraph
         _, then, (bindings, codes) = _readings.get(key, lambda: (self._names, start, read()))
         return [_moved(one, start - then) for one in bindings], codes

@@ -37,7 +37,7 @@ _OF_OTHERS = lazy_re(
 
 @dataclass(frozen=True)
 class ScopedParagraph:
-    """Running text at `start:end`, with the selection and the words of the heading over it."""
+    """A paragraph at `start:end`, with its heading and the record filters that headings imply."""
 
     start: int
     end: int
@@ -52,9 +52,9 @@ class _OpenHeading(NamedTuple):
 
 
 def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[ScopedParagraph]:
-    """Yield every line that is no heading; a heading that runs into its line is left out.
+    """Yield each body paragraph, without any run-in heading, with its headings' selection.
 
-    `text` has its numbers and blanks, by which a short line is told from a heading.
+    `text` still has its numbers and blanks, which distinguish a short line from a heading.
     """
     paper, stack, is_in_title = _of_paper(carrier), list[_OpenHeading](), True
     day: str | None = None
@@ -86,7 +86,7 @@ def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[ScopedParagr
 
 
 def _day_of_news_item(carrier: SelectionCarrier, start: int, end: int) -> str:
-    """Return the day in a paper's first sentence, unless the paper also tells of the year."""
+    """Return the day named in a paper's first sentence; "" if none, or if it reviews a year."""
     stop = carrier.text.find("。", start, end)
     words = carrier.words(start, end if stop < 0 else stop)
     dated = (
@@ -97,7 +97,10 @@ def _day_of_news_item(carrier: SelectionCarrier, start: int, end: int) -> str:
 
 
 def _style_under(stack: Sequence[_OpenHeading], style: str, line: str) -> str:
-    """Plans may be numbered anew: 一、监督 below 二、明年的重点工作 is a level of its own."""
+    """Return a heading's numbering style, with "+" added where numbering restarts under a plan.
+
+    一、监督 below 二、明年的重点工作 is a deeper level.
+    """
     is_under_plan = any(one.style == style and one.selection.plan for one in stack[-1:])
     is_anew = is_under_plan and line.lstrip().startswith("一、")
     return f"{style}+" if is_anew or any(one.style == f"{style}+" for one in stack) else style
@@ -112,7 +115,7 @@ def _enclosing(stack: list[_OpenHeading], style: str) -> list[_OpenHeading]:
 
 
 def _length_of_list_mark(line: str) -> int:
-    """The 一、 of 一、二季度 is none."""
+    """Return the length of a line's list marker, such as 一、; 0 if none, as in 一、二季度."""
     is_dated = any(start == 0 for start, _, _ in find_times(line, 0, MAX_TITLE_LENGTH))
     item = None if is_dated else heading_of(line)
     return line.find(item.mark) + len(item.mark) if item else 0
@@ -135,7 +138,11 @@ def _of_paper(carrier: SelectionCarrier) -> RowSelection:
 def _below_title(
     carrier: SelectionCarrier, paper: RowSelection, start: int, end: int
 ) -> RowSelection:
-    """A title may also say at which session a paper is read out, and in which year."""
+    """Return the selection that a paper's title sets for the whole text.
+
+    A year in the title is ignored, and so is a session unless the title has 建议: they may only say
+    when the paper is read out.
+    """
     title, below = carrier.text[start:end], _below_heading(carrier, paper, start, end)
     return replace(
         below,
@@ -148,7 +155,10 @@ def _below_title(
 def _below_heading(
     carrier: SelectionCarrier, above: RowSelection, start: int, end: int
 ) -> RowSelection:
-    """Only a heading's times and names count; its other words are mostly slogans."""
+    """Return the selection for the text under a heading, from the times and names in it.
+
+    A heading may also mark plans or another body's work. Its other words are mostly slogans.
+    """
     heading, frame = carrier.text[start:end].strip(), carrier.town.frame
     below, words = above, carrier.words(start, end)
     for word in words:

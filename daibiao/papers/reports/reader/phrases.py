@@ -26,7 +26,7 @@ class SlotContext:
 
 
 def contexts_of(text: str, slots: Sequence[Slot]) -> list[SlotContext]:
-    """The context of each slot, in order."""
+    """Return the words before and after each number or blank, in order."""
     ends = [0, *(slot.end for slot in slots)]
     starts = [*(slot.start for slot in slots[1:]), len(text)]
     return [
@@ -55,7 +55,7 @@ RememberedFigures = Mapping[str, Mapping[str, ChoiceSource]]
 
 
 def phrases_of(text: str, slots: Sequence[Slot]) -> list[str]:
-    """Return each slot's phrase with □ for the number; "" where it is too short."""
+    """Return the words around each number or blank, with □ in its place; "" if too short."""
     contexts = contexts_of(text, slots)
     return [_phrase(c.before, s.unit, c.after) for s, c in zip(slots, contexts, strict=True)]
 

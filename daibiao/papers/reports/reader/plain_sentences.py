@@ -31,9 +31,10 @@ _REMARK = lazy_re(
 
 
 def is_plain(clause: NumberClause, code: str, counted: Sequence[EarlierNumber]) -> bool:
-    """Whether every word of the statement so far is declared, and none narrows the rows.
+    """Whether a number's sentence is so simple that its figure can be filled in without review.
 
-    `counted` are the statement's earlier numbers.
+    Every word so far must be known, and none may limit the records counted. `counted` are the
+    sentence's earlier numbers.
     """
     is_towns = any(word.role is Role.TOWN for word in (*clause.lead_in, *clause.before))
     if clause.follows_a_topic and not is_towns:
@@ -57,7 +58,7 @@ def is_plain(clause: NumberClause, code: str, counted: Sequence[EarlierNumber]) 
 
 
 def is_qualified(clause: NumberClause, text: str, names: Names) -> bool:
-    """Whether 各 or a remark behind the number may say that it is not the whole."""
+    """Whether 各 or a remark after the number suggests that it is not the full total."""
     statement = [*clause.lead_in, *clause.own]
     is_of_each = any(word.role is Role.TOWN and text[word.start] == "各" for word in statement)
     if is_of_each and _SUMS.isdisjoint(word.meaning for word in statement):
@@ -70,7 +71,7 @@ def is_qualified(clause: NumberClause, text: str, names: Names) -> bool:
 
 
 def _fresh_start(clause: NumberClause) -> int:
-    """Return where the statement last begins anew, with 全镇 or with 全年 for the same actor."""
+    """Return the offset of the sentence's last 全镇, or 全年 with no new actor; else 0."""
     words = [*clause.lead_in, *clause.before]
     first, has_other_actor = 0, False
     for word in words:
@@ -85,7 +86,7 @@ def _may_change_actor(word: Word) -> bool:
 
 
 def _leaves_whole(earlier: EarlierNumber, clause: NumberClause, code: str) -> bool:
-    """Whether an earlier number of the statement was understood, and narrows nothing behind it."""
+    """Whether an earlier number of the sentence was understood and cannot limit this count."""
     before, now = earlier.binding.selection, clause.selection
     is_restated = any(word.role in {Role.WHEN, Role.NAME} for word in clause.own)
     if (before.days, before.names) != (now.days, now.names) and not is_restated:

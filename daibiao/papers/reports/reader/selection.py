@@ -48,12 +48,13 @@ Name = tuple[Named, ...]  # what one word may stand for, such as a village and i
 
 @dataclass(frozen=True, kw_only=True)
 class RowSelection:
-    """By default, all rows of the paper's period.
+    """The filters (days, session, person, place) that a text implies at one point.
 
-    `days` are a stretch of `figures/subperiods.py`. `subject` is a deputy, a group or a home, and
-    `names` are those that the text has named since. With `is_guessed` one of these comes from an
-    earlier sentence, so that it may have ended. `plan`, `other_time`, `other_actor` and `part`
-    hold the words that say why no recorded number may be meant.
+    The default selects all records of the paper's period. `days` is a range in the format of
+    `figures/subperiods.py`. `subject` is a deputy, a group or a home, and `names` are those that
+    the text has named since. With `is_guessed` a filter comes from an earlier sentence and may no
+    longer apply. `plan`, `other_time`, `other_actor` and `part` hold the words that suggest that no
+    recorded number is meant.
     """
 
     days: str = ""
@@ -71,7 +72,7 @@ class RowSelection:
 
     @property
     def doubt(self) -> str:
-        """What speaks against every recorded number, in words for the clerk."""
+        """A warning for the clerk that no recorded number may be meant here, or ""."""
         reasons = (
             (self.plan, "说的可能是打算或要求"),
             (self.other_time, "说的可能不是这段时间的数"),
@@ -82,7 +83,7 @@ class RowSelection:
 
     @property
     def narrows(self) -> bool:
-        """Whether the text has left the rows of the paper's own subject and period."""
+        """Whether any filter or doubt applies beyond the paper's subject and period."""
         return bool(self.days or self.session or self.names or self.doubt)
 
     @property
@@ -90,7 +91,7 @@ class RowSelection:
         return "." in self.days and not is_counted_apart(self.days)
 
     def narrow(self, code: str, town: TownSetting) -> tuple[str, str]:
-        """Return the code as counted for these rows, and the name of what it could not take up."""
+        """Return the code with these filters, and the name of any that could not be applied."""
         counted, sign, other = code.partition(AGAINST)
         if sign:
             counted, left = self.narrow(counted, town)
@@ -107,7 +108,10 @@ class RowSelection:
         return own or code, of_names or of_time if own else self.subject.kind.pronoun
 
     def _in_its_time(self, code: str, town: TownSetting) -> tuple[str, str]:
-        """A session comes before its day, on which not all of its rows were entered."""
+        """Return the code limited to the session or days, and 这段时间 if that failed, else "".
+
+        The session takes precedence, since not all of its records carry its date.
+        """
         if is_of_stocks(code):
             return code, ""
         if self.session and base_of(code) != SESSIONS_HELD:
@@ -122,7 +126,10 @@ class RowSelection:
         return code, ""
 
     def _with_names(self, code: str, town: TownSetting) -> tuple[str, str]:
-        """Several names of one column give the sum of their figures."""
+        """Return the code filtered by the names, and a name that could not be applied, or "".
+
+        Several names in one column give the sum of their figures.
+        """
         by_field: dict[str, list[str]] = {}
         left = ""
         for name in self.names:
@@ -140,7 +147,7 @@ class RowSelection:
         return code, left
 
     def as_chosen(self, code: str, town: TownSetting) -> RowSelection:
-        """Return the selection with the rows of a figure that somebody chose for a number."""
+        """Return a selection with the filters of a figure that somebody chose for a number."""
         code, subject = code.partition(AGAINST)[0], subject_of(code)
         if figure_of(code) is None or is_of_stocks(code):
             return self
@@ -159,7 +166,7 @@ class RowSelection:
 
 
 def _filters_for(code: str, name: Name) -> Iterator[tuple[str, str]]:
-    """Yield each column that may hold the name, with its value there."""
+    """Yield (column, value) for each column by which the figure can be filtered to this name."""
     if is_query(code):
         return
     figure = require_figure(base_of(parts_of(code)[0]))
@@ -171,7 +178,10 @@ def _filters_for(code: str, name: Name) -> Iterator[tuple[str, str]]:
 
 
 def _for_named_subject(code: str, name: Name, town: TownSetting) -> str:
-    """More figures can be counted for a deputy, a group or a home than have a column for it."""
+    """Return the code counted for the one deputy, group or home that `name` means, or "".
+
+    This also works for figures that have no column for the name.
+    """
     records = [named for named in name if named.kind in SUBJECT_KINDS and named.key]
     if len(records) != 1:
         return ""
@@ -179,7 +189,7 @@ def _for_named_subject(code: str, name: Name, town: TownSetting) -> str:
 
 
 def _days_of_code(code: str, town: TownSetting) -> str:
-    """Return the stretch to which a figure or a query is narrowed; "" for the whole period."""
+    """Return the range of days to which a figure code is limited; "" for the whole period."""
     query = parse_code(without_subject(code)) if is_query(code) else None
     if query is None:
         return next((one.value for one in filters_of(code) if one.column == TIME), "")
@@ -193,12 +203,12 @@ def _days_of_code(code: str, town: TownSetting) -> str:
 
 
 def for_session(code: str, session: Subject) -> str:
-    """Return the code narrowed to one session; "" if its rows belong to none."""
+    """Return the code limited to one congress session; "" if its records have no session."""
     return of_subject(code.replace(_SUBMITTED_IN_SESSION, ""), session)
 
 
 def in_days(code: str, stretch: str, period: Period | None) -> str:
-    """Return the code with this stretch in place of any other; "" if its rows have no day."""
+    """Return the code with its range of days replaced by `stretch`; "" if it has no dates."""
     counted, sign, other = code.partition(AGAINST)
     if other.startswith(SHARE_OF):
         other = SHARE_OF + in_days(other.removeprefix(SHARE_OF), stretch, period)

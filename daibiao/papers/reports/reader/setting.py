@@ -13,11 +13,11 @@ from daibiao.text.prose.lexicon.vocabulary import NameIndex, Names
 
 @dataclass(frozen=True, kw_only=True)
 class CountedYears:
-    """The years that a paper is counted for; by default, the one year that it reports on.
+    """The years or months that a paper's figures cover; by default, the year it reports on.
 
     `year` is None for an earlier year's paper that is being renewed. `years` are the first and the
     last of a period of several, and `months` those of a half or a quarter, as 7-9. A paper that
-    `reviews_term` tells several years, although it is counted for one.
+    `reviews_term` describes a whole term of office, although its figures are for one year.
     """
 
     year: int | None = None
@@ -29,12 +29,12 @@ class CountedYears:
 
 @dataclass(frozen=True, kw_only=True)
 class TownSetting:
-    """What a text may name to narrow a figure: the town's places and people, and its sessions.
+    """What the reader knows of a town: its names of places and people, sessions and period.
 
-    Their keys count from `key_origin`. `chair` is the chairperson's name, and `term_began` the
-    first day of the congress's term. A paper on one session, deputy, group or home has that
-    `subject`. `remembered` are the figures that people chose for wordings before. `normalize`
-    rewrites a county's wording as a town's, without moving a character.
+    Record keys in codes are relative to `key_origin`. `chair` is the chairperson's name, and
+    `term_began` the first day of the congress's term. A paper on one session, deputy, group or home
+    has that `subject`. `remembered` are the figures that people chose for wordings before.
+    `normalize` rewrites a county's wording as a town's, without moving a character.
     """
 
     names: Names = field(default_factory=NameIndex)

@@ -36,7 +36,7 @@ class NamedSession:
 
 
 def parse_sittings(held: Iterable[tuple[str, date, int]]) -> Iterator[NamedSession]:
-    """The sessions that titles and days of the registers name."""
+    """Yield a session for each (title, day, key) whose title has a term and session number."""
     for title, day, key in held:
         if match := SESSION_NAME.search(title):
             yield NamedSession(*_term_and_number(match), day, key)
@@ -71,7 +71,10 @@ def _term_and_number(match: re.Match[str]) -> tuple[int, int]:
 def _extrapolate_successor(
     old: tuple[int, int], held: Sequence[NamedSession], cut_off: date
 ) -> NamedSession | None:
-    """The session of the year by the pace of the others: after the 4th sat the 6th."""
+    """Guess this year's counterpart of a session older than all recorded ones, or return None.
+
+    It uses the recorded sessions per year: at two a year, the 4th is followed by the 6th.
+    """
     term, number = old
     steps = {
         later.number - sitting.number

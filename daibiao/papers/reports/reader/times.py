@@ -44,7 +44,7 @@ _MAX_POINTING_CHARS = 3  # 那一次
 
 
 def span_of(words: str, year: int, today: date | None = None) -> Period | None:
-    """Return the days that some words name when `year` is 今年; None if they do not tell them."""
+    """Return the period that words like 去年上半年 name, with `year` as 今年, or None."""
     several = f"{words}来" if words.endswith("年") else words
     read = words_of(several, 0, len(several))
     is_several = len(read) == 1 and not _A_YEAR.match(words)
@@ -65,7 +65,10 @@ def span_of(words: str, year: int, today: date | None = None) -> Period | None:
 
 
 class TimeReader:
-    """Reads the times of one text. `session_names` are keyed by the offset of their end."""
+    """Applies the dates and session names of one text to a `RowSelection`.
+
+    `session_names` maps the end offset of each session name to its match.
+    """
 
     def __init__(self, text: str, town: TownSetting) -> None:
         self._text, self._town = text, town
@@ -97,7 +100,7 @@ class TimeReader:
         return replace(_of_another_time(selection, written), days=self._other_days(written))
 
     def _other_days(self, written: str) -> str:
-        """Return the stretch of a time outside the paper's period; "" if its days are not known."""
+        """Return the range of days for a time outside the paper's period; "" if it is not known."""
         year = self._town.frame.year
         days = span_of(written, year) if year else None
         # In a paper on several years, 上半年 may be that of any.
@@ -123,9 +126,10 @@ class TimeReader:
         )
 
     def _is_passing(self, word: Word, days: str | None) -> bool:
-        """A day, a month or a vague time ends with its sentence, unless that opens a paragraph.
+        """Whether a time applies only until the end of its sentence.
 
-        So does any time that singles out a part: 其中第三季度.
+        That holds for a day, a month or a vague time, unless the sentence opens a paragraph, and
+        for any time after 其中.
         """
         if self._text.endswith(("其中", "其中，"), 0, word.start):
             return True
@@ -135,7 +139,7 @@ class TimeReader:
         return is_later or word.meaning in _ALWAYS_PASSING
 
     def _days_named(self, word: Word, written: str) -> str | None:
-        """Return the stretch that a time names, "" for the paper's period, and None for another."""
+        """Return the days that a word names; "" for the paper's period, None for another time."""
         frame, meaning = self._town.frame, word.meaning
         if frame.years:
             return self._days_in_term(word, written, frame.years)
@@ -153,7 +157,10 @@ class TimeReader:
         return self._day_named(written) if frame.year else None
 
     def _days_in_term(self, word: Word, written: str, years: tuple[int, int]) -> str | None:
-        """Its last year has to be named: 全年 may be any of them."""
+        """In a paper on several years, return "" for all of them, THIS_YEAR for the last, or None.
+
+        The last year has to be named: 全年 may mean any of them.
+        """
         is_term = is_several_years(word) and names_years(self._text, word, years)
         is_term = is_term or first_of_years(word, written, years[1]) == years[0]
         if is_term or word.meaning == "sofar":
@@ -171,7 +178,11 @@ class TimeReader:
         return days if is_stretch(days) else None
 
     def _since_session(self, number: str) -> str | None:
-        """A report's year runs from session to session; an earlier one begins several years."""
+        """Return the days meant by 某次会议以来: "" for the paper's period, None if unknown.
+
+        A report's year runs from session to session, so only a session over a year before the
+        period gives a longer range.
+        """
         period = self._town.period
         days = [
             one.day for one in self._town.sittings if is_same_session(number, f"{one.number}次")
@@ -182,7 +193,10 @@ class TimeReader:
         return None if is_same_session(number, "一次") and not is_of_period else ""
 
     def after_session(self, selection: RowSelection, word: Word) -> RowSelection:
-        """A session is known by its number, by its day, or as the one that was named last."""
+        """Return the selection limited to the congress session that a word refers to.
+
+        The session is identified by its number, by its month, or as the one named last.
+        """
         if named := self.session_names.get(word.end):
             return self._in_session(selection, self._sittings_named(named), named[0])
         held, month = self._town.sittings_of_period, selection.days.partition(".")[0]
@@ -199,7 +213,10 @@ class TimeReader:
         return self._in_session(selection, meant, this[0])
 
     def _sittings_named(self, named: re.Match[str]) -> list[NamedSession]:
-        """In an earlier year's paper, a full name stands for the session one year after it."""
+        """Return the sessions of the paper's period that a session name may mean.
+
+        In last year's paper, a full name stands for the session held one year later.
+        """
         town, held = self._town, self._town.sittings_of_period
         if named["term"] and town.period:
             sitting = resolve_sitting(named, town.sittings, town.period.last)

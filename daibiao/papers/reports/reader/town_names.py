@@ -51,7 +51,7 @@ _DROPPED_SUFFIXES = ("项目", "工程", "情况", "工作")
 
 
 def value_aliases(kind: str, values: Iterable[str]) -> Iterator[tuple[str, Named]]:
-    """Yield the aliases of the values, except those that two values share."""
+    """Yield (alias, meaning) for the values of a free-text column, except ambiguous aliases."""
     known = {value.strip(): None for value in values if value and len(value) >= MIN_ALIAS_CHARS}
     if kind == "nation":
         yield from _ethnicity_aliases(known)
@@ -108,7 +108,10 @@ def _education_aliases(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
 
 
 def load_town_names(township: Township, period: Period) -> NameIndex:
-    """Map each alias to what it names. Two people of one name give two entries."""
+    """Map each name or alias that a town's papers may use to the people or things it denotes.
+
+    Two people of one name give two entries.
+    """
     by_name: dict[str, list[Named]] = {}
     for name, named in _all_aliases(township, period):
         if named.kind == "person" or named not in by_name.get(name, ()):
@@ -117,7 +120,7 @@ def load_town_names(township: Township, period: Period) -> NameIndex:
 
 
 def load_place_names(place: Township | County, period: Period) -> NameIndex:
-    """The same for a town, or for a county the names of its townships."""
+    """Return the names that a paper may use: a town's name index, or a county's townships."""
     if isinstance(place, Township):
         return load_town_names(place, period)
     names = Township.objects.filter(county=place).values_list("name", flat=True)

@@ -55,11 +55,11 @@ _SAME_MEASURE = (
 
 @dataclass(frozen=True, kw_only=True)
 class FigureWording:
-    """One way to speak of a figure.
+    """A pattern of words by which a clause is recognised as stating a figure.
 
     One word of each set is required: of `near` at the number, of `context` there or earlier in the
-    paragraph, of `recent` in the last clauses. Words in `also` may stand there, and those in
-    `never` may not.
+    paragraph, of `recent` in the last clauses. Words in `also` are allowed, and those in `never`
+    are forbidden.
     """
 
     code: str
@@ -77,10 +77,11 @@ class FigureWording:
 
 @dataclass(frozen=True, kw_only=True)
 class ClauseWords:
-    """The meanings around a number with the measure word `unit`.
+    """The normalised words around a number that has the measure word `unit`.
 
-    A wording must account for all of `own`. Those `beside` it, such as filler or the verb of a
-    list, may only meet a requirement. `earlier` has those of each clause before, the nearest first.
+    A matching `FigureWording` must allow all of `own`. Those `beside` it, such as filler or the
+    verb of a list, need not be allowed but can supply a required word. `earlier` has the words of
+    each previous clause, the nearest first.
     """
 
     unit: str
@@ -109,7 +110,7 @@ def _load_wordings() -> Iterator[FigureWording]:
 
 
 def parse_wording(figure: Figure, line: str) -> FigureWording:
-    """Return one of a figure's wordings. Raises ValueError if no clause could ever have it."""
+    """Parse a line that declares a figure's wording. Raises ValueError if it can never match."""
     words = line.split()
     code = figure.code + (words.pop(0) if line.startswith("@") else "")
     units = words.pop(0).strip("[]") if words[0].startswith("[") else figure.unit
@@ -165,10 +166,10 @@ def unit_score(unit: str, units: tuple[str, ...]) -> float:
 
 
 def match_wordings(words: ClauseWords, *, needs_context: bool = True) -> list[str]:
-    """Return the figures whose wording accounts for every word: one, or several that fit equally.
+    """Return the codes of the figures whose wording best matches all words; several in a tie.
 
-    A word for a choice of the figure's register filters it. Without `needs_context`, a word that a
-    wording expects earlier in the paragraph may be missing.
+    A word that names a category of the figure's register adds a filter. Without `needs_context`, a
+    word that a wording expects earlier in the paragraph may be missing.
     """
     scores: dict[str, tuple[float, bool]] = {}
     for wording in WORDINGS:
@@ -204,7 +205,7 @@ def _score_word(required: Meanings, words: ClauseWords, reach: int) -> float:
 
 
 def _match_sum(words: ClauseWords) -> list[str]:
-    """Return the sum of the kinds that one number is said of: 视察、调研9次."""
+    """Return the code of a sum if one number covers several types (视察、调研9次), else []."""
     alone = (one for one in WORDINGS if one.code in SUBSETS and len(one.near) == 1)
     named = [one for one in alone if one.near[0] & words.own and unit_score(words.unit, one.units)]
     allowed = frozenset[str]().union(*(one.allowed for one in named))
@@ -213,7 +214,7 @@ def _match_sum(words: ClauseWords) -> list[str]:
 
 
 def with_choices(code: str, meanings: Iterable[str]) -> str:
-    """Return the code filtered by the choices with these words; "" if it has no such choice."""
+    """Return the code filtered by the category values that the words name; "" if it cannot be."""
     by_field: dict[str, list[str]] = {}
     for word in sorted(meanings):
         choices = [] if AGAINST in code else _choices_called(base_of(parts_of(code)[0]), word)
@@ -236,7 +237,7 @@ def _choices_called(code: str, word: str) -> list[tuple[str, str]]:
 
 
 def with_labels(code: str, text: str) -> str:
-    """Return the code filtered by a choice whose label in the register stands in the text."""
+    """Return the code filtered by a category whose display label occurs in the text, if any."""
     figure = require_figure(base_of(parts_of(code)[0]))
     for column in filter_columns(figure):
         choices = column.choices.choices if column.choices and column != TIME else ()
@@ -247,7 +248,7 @@ def with_labels(code: str, text: str) -> str:
 
 
 def _is_named(label: str, text: str, figure_name: str) -> bool:
-    """A word that figures are worded with, such as 视察 or 其他, names no choice by itself."""
+    """Whether the text has a category's label, unless that is a general word like 视察 or 其他."""
     return label in text and label not in KNOWN and label not in figure_name and len(label) > 1
 
 
@@ -268,12 +269,12 @@ def words_of_figure(code: str) -> tuple[Meanings, Meanings]:
 
 
 def confirmed_figures(clause: str) -> Sequence[str]:
-    """Return what `confirmed.tsv` says of a clause that has □ for its number."""
+    """Return the figure codes that `confirmed.tsv` lists for a clause with □ for its number."""
     return next((codes for pattern, codes in CONFIRMED if pattern.search(clause)), ())
 
 
 def figure_named(clause: str) -> list[str]:
-    """Return the figure without wordings whose name and unit are the whole clause, if any."""
+    """Return [code] if a clause is just the name and unit of a figure without wordings, else []."""
     name, _, unit = clause.partition("□")
     figure = figure_with_own_name(name) if len(name) >= MIN_NAME_CHARS else None
     is_named = figure and (figure.name, figure.unit) == (name, unit) and not figure.words.wordings
@@ -287,6 +288,6 @@ def label_names(label: str, code: str) -> bool:
 
 
 def is_untaught(code: str) -> bool:
-    """Return whether it is a figure of the catalogue for which the classifier has no label."""
+    """Return whether `code` is a catalogue figure for which the classifier has no label."""
     labels = load_model().labels if code in BY_CODE else [code]
     return not (code in labels or any(family.match(code) for family in _FAMILIES.values()))

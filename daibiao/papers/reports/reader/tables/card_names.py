@@ -26,10 +26,11 @@ _ENDS_A_FORM = ("。", "表", "卡", "册")
 def card_names(
     rows: Sequence[Sequence[str]], is_heading: Callable[[str], bool]
 ) -> Iterator[str | None]:
-    """Yield for each row the name in force: "" where it is left blank, None where none is asked.
+    """Yield for each table row the name of the deputy, home or group that its form is about.
 
-    A blank cell is given as a mark such as `__`. A name holds until the next one, a sentence or
-    another form's title. A deputy's holds although the card names a home or a group too.
+    It is "" if the name is left blank, and None if the form asks for none. A blank cell is given as
+    a mark such as `__`. A name applies until the next name, a sentence or another form's title. A
+    deputy's name takes precedence over a home's or a group's.
     """
     name, is_of_a_person = None, False
     for row, below in pairwise([*rows, ()]):
@@ -45,9 +46,9 @@ def card_names(
 
 
 def _pairs(row: Sequence[str], below: Sequence[str]) -> Iterator[tuple[str, str, str]]:
-    """Yield each label with what follows it and what stands under it.
+    """Yield (label, the value after it, the cell below it) for each label in a row.
 
-    In 负责人⇥姓名⇥张三, 姓名 is no label of the card's.
+    In 负责人⇥姓名⇥张三, 姓名 is not taken as a label of the form.
     """
     cells = [(_bare(cell), _bare(under)) for cell, under in zip_longest(row, below, fillvalue="")]
     cells = [(cell, under) for cell, under in cells if cell and not _SECTION.fullmatch(cell)]
@@ -62,7 +63,10 @@ def _bare(cell: str) -> str:
 
 
 def _person(value: str, under_label: str, is_heading: Callable[[str], bool]) -> str | None:
-    """In a list, a heading follows 姓名 and a name stands under it. On a card it is the reverse."""
+    """Return the name typed after a 姓名 label; "" if it is blank, None if 姓名 heads a column.
+
+    In a list, a heading follows 姓名 and a name stands under it. On a card it is the reverse.
+    """
 
     def is_a_name(words: str) -> bool:
         return is_named_like_them(words.partition("（")[0]) and not is_heading(words)

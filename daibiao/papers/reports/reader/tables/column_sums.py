@@ -27,10 +27,10 @@ _PART_OF_A_ROW = lazy_re("^其中|小计")
 
 
 def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each 合计 with its column's sum, and each 小计 and rate with that of its neighbours.
+    """Yield each 合计, 小计 and rate cell of a text's tables with the value computed for it.
 
-    Each is "" while a cell that it needs has no number. `now` has other words for the cells at
-    these offsets. The cells of a table come in their order.
+    The value is "" while a cell that it needs has no number. `now` overrides the text of the cells
+    at these offsets. The cells of a table come in document order.
     """
     for cells in form_cells(text) if _HAS_TOTAL_OR_RATE.search(text) else ():
         known, results = dict(now or {}), dict[FormSlot, str]()
@@ -59,7 +59,7 @@ def _subtotals_in(
 def _group_sums_in(
     cells: Sequence[FormSlot], now: Mapping[int, str]
 ) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each 小计 that ends the rows beside one label, with their sum in its column."""
+    """Yield each cell of a 小计 row with its column's sum over the group of rows above it."""
     for total in (cell for cell in cells if cell.beside[1:2] == (SUBTOTAL,)):
         label, _, *unit = total.beside
         group = [one for one in cells if one.column == total.column and one.beside[:1] == (label,)]
@@ -85,7 +85,7 @@ def _rates_in(cells: Sequence[FormSlot], now: Mapping[int, str]) -> Iterator[tup
 
 
 def adds_up(headings: Sequence[str]) -> bool:
-    """Whether a column has a sum, which rates, ranks and prices have not."""
+    """Whether a column with these headings can be summed; rates, ranks and prices cannot."""
     return not _NOT_ADDED_UP.search("".join(headings))
 
 

@@ -22,8 +22,8 @@ _WHOLE_REGISTER = re.compile("各级|(?<=建议|意见)办理")
 def read_cross_cell(labels: Sequence[str], caption: str, town: TownSetting) -> list[QueryReading]:
     """Return the queries that a cell's headings may mean, best first.
 
-    A caption that is wholly understood narrows the rows as a heading does. Any other may narrow
-    them in a way that is not known, so under it no reading is exact.
+    A caption that is wholly understood filters the records as a heading does. Any other caption may
+    imply an unknown filter, so no result under it is marked as exact.
     """
     headings = [_LAYOUT_WORDS.sub("", label) for label in _with_answers(labels)]
     title = _subject_of(caption, town.names)
@@ -38,7 +38,7 @@ def read_cross_cell(labels: Sequence[str], caption: str, town: TownSetting) -> l
 
 
 def _with_answers(labels: Sequence[str]) -> list[str]:
-    """Return the headings with 是 or 否 and the question over it as one: 非重点督办."""
+    """Return the headings with each 是 or 否 merged into the question above it: 非重点督办."""
     joined: list[str] = []
     for label in labels:
         if label in _ANSWERS and joined:

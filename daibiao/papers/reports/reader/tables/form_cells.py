@@ -55,13 +55,13 @@ class CellKind(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class FormSlot:
-    """A blank or a number at `start:end` of the text.
+    """A table cell that holds a blank or a number, at `start:end` of the text.
 
-    `beside` are the words of its row and `above` its column's headings, from the top. On a card
-    a cell has only the label before it. `named_by` is the heading over its row's name. A row that
-    `is_nameless` has a blank there, and one that `is_alone` is the only one of its list.
-    `card_name` is typed over it on a card: "" if it is left blank, None if the form asks for none.
-    A row that `names_person` has a column for somebody's name.
+    `beside` are its row's labels and `above` its column's headings, from the top. On a card (a
+    table of label and value pairs) a cell has only the label before it. `named_by` is the heading
+    over its row's name. A row that `is_nameless` has a blank there, and one that `is_alone` is the
+    only one of its list. `card_name` is the name that the card is about: "" if left blank, None if
+    the form asks for none. A row that `names_person` has a column for somebody's name.
     """
 
     start: int
@@ -83,7 +83,7 @@ class FormSlot:
 
     @property
     def label(self) -> str:
-        """The heading that says what goes into it; 内容 beside 负责人 says less than the row."""
+        """The nearest column heading; the row's label if there is none or it is just 内容."""
         is_of_row = not self.above or (self.above[-1] == "内容" and self.beside)
         return "".join((self.beside if is_of_row else self.above)[-1:])
 
@@ -107,16 +107,20 @@ class FormSlot:
 
     @property
     def is_spare(self) -> bool:
-        """Whether its row is a further one of a list, and names nobody."""
+        """Whether the cell is in an unused row of a list: one of several rows, with no name."""
         return self.is_nameless and not self.is_alone
 
     @property
     def is_of_relative(self) -> bool:
-        """Whether its row names somebody else than the card that it stands on."""
+        """Whether the cell's row is about someone other than the form's subject: a relative."""
         return self.names_person and self.card_name is not None
 
     def counts_nobody(self, *, has_subject: bool) -> bool:
-        """A list's only row is the town's below 乡镇, and the paper's subject's below 姓名."""
+        """Whether the cell must stay empty because its row or card does not say whom to count.
+
+        A list's only row needs no name: under 乡镇 it is the town's, and under 姓名 that of the
+        paper's subject.
+        """
         is_own = names_town(self.named_by) or (has_subject and _NAMING.search(self.named_by))
         if self.is_of_relative or (self.card_name == "" and not has_subject):
             return True
@@ -133,9 +137,9 @@ def names_town(label: str) -> bool:
 
 
 def unfilled_offices(text: str) -> list[tuple[int, int]]:
-    """Return where the town's name goes behind each 填报单位： that has neither it nor a blank.
+    """Return the spans for the town's name after each 填报单位： that has no name and no blank.
 
-    In 填报单位：　镇（乡）人大主席团 it takes the place of the gap and of 镇（乡）.
+    In 填报单位： 镇（乡）人大主席团 the span covers the gap and 镇（乡）.
     """
     empty = ((match.end(), match.end()) for match in _UNFILLED_OFFICE.finditer(text))
     return [*empty, *(match.span("gap") for match in _KIND_OF_TOWN.finditer(text))]
@@ -146,13 +150,13 @@ def names_total(label: str) -> bool:
 
 
 def is_footnote(label: str) -> bool:
-    """Whether a row's words are a form's own remark, as 联系电话：8921345 is, and count nothing."""
+    """Whether a row's label is a remark on the form (联系电话：8921345) rather than a count."""
     name, colon, _ = label.replace(":", "：").partition("：")
     return bool(colon) and (name.strip() in _REMARKS or kind_of(name) is not CellKind.NUMBER)
 
 
 def is_note_of_form(text: str, offset: int) -> bool:
-    """Whether it stands below the last table of a paper whose title calls it a form."""
+    """Whether `offset` lies below the last table of a paper whose title calls it a form."""
     if not 0 <= text.rfind("\t") < text.rfind("\n", 0, offset):
         return False
     head = text.partition("\t")[0]
@@ -160,7 +164,7 @@ def is_note_of_form(text: str, offset: int) -> bool:
 
 
 def kind_of(label: str) -> CellKind:
-    """Return what a heading asks for; a number, unless its words say otherwise."""
+    """Return whether a heading asks for a number, a date or text; a number by default."""
     if _COUNTS.search(label):
         return CellKind.NUMBER
     if _DATE.search(words := bare_label(label)):
@@ -169,7 +173,7 @@ def kind_of(label: str) -> CellKind:
 
 
 def is_heading(words: str) -> bool:
-    """Whether a cell's words are known to ask for something, as 性别 and 走访 do."""
+    """Whether a cell's text is a known heading or label, such as 性别 or 走访."""
     if _is_label(words) or words in _NAMELIKE_HEADINGS:
         return True
     roles = {word.role for word in words_of(words, 0, len(words))}
@@ -178,7 +182,10 @@ def is_heading(words: str) -> bool:
 
 @lru_cache(8)
 def form_cells(text: str) -> tuple[tuple[FormSlot, ...], ...]:
-    """Return the blanks and numbers of each list or card. Empty lines do not end a table."""
+    """Return the blank and number cells of a text's tables, grouped by table section.
+
+    Empty lines do not end a table.
+    """
     sections = [cells for rows in _tables(text) for cells in _sections(rows)]
     lines = [line.split("\t") for line in text.split("\n")] if sections else []
     names = [*card_names(lines, is_heading)]
@@ -190,13 +197,13 @@ def form_cells(text: str) -> tuple[tuple[FormSlot, ...], ...]:
 
 @lru_cache(8)
 def cells_without_count(text: str) -> frozenset[int]:
-    """Return the offsets of the cells for a name, a date or other words, and of spare rows."""
+    """Return the offsets of cells that take no count: text and date cells, and unused rows."""
     cells = (cell for table in form_cells(text) for cell in table)
     return frozenset(one.start for one in cells if one.kind is not CellKind.NUMBER or one.is_spare)
 
 
 def missing_percent_sign(text: str, start: int, unit: str) -> str:
-    """Return the % for a value of this unit in the cell at `start`, or "".
+    """Return "%" if a percentage put in the cell at `start` needs the sign appended, else "".
 
     The form may state it already: in the cell, its headings, a unit's cell, or 单位：% above it.
     """
@@ -227,7 +234,7 @@ def _tables(text: str) -> Iterator[list[tuple[int, list[Cell]]]]:
 
 
 def _sections(rows: Sequence[tuple[int, list[Cell]]]) -> Iterator[list[FormSlot]]:
-    """Yield the cells below each block of headings, and those of a card."""
+    """Yield a table's blank and number cells, in one list for each block of heading rows."""
     heads: list[list[Cell]] = []
     cells: list[FormSlot] = []
     first = ""
@@ -263,7 +270,7 @@ def _is_label(words: str) -> bool:
 
 
 def _is_of_card(row: Sequence[Cell], heads: Sequence[Sequence[Cell]]) -> bool:
-    """Whether each entry stands behind a label of its own: 姓名⇥__⇥性别⇥__."""
+    """Whether a row consists of label and value pairs: 姓名⇥__⇥性别⇥__."""
     shown = [cell for cell in row if cell.text]
     labels = [shown[at - 1] if at else cell for at, cell in enumerate(shown) if _is_entry(cell)]
     if not heads or any(map(_is_entry, labels)):
@@ -320,7 +327,7 @@ def _list_cells(
 
 
 def headings_over(heads: Sequence[Sequence[Cell]], column: int) -> tuple[str, ...]:
-    """A heading that is merged over several columns stands in the first of them."""
+    """Return a column's headings from the top, including those merged across from the left."""
     found: list[str] = []
     for number, head in enumerate(heads):
         own = "".join(map(_words, head[column : column + 1]))

@@ -114,7 +114,7 @@ def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]
 
 
 def _read_as_clause(text: str, units: Sequence[str], names: Names) -> tuple[str, str]:
-    """Return the one figure that accounts for every word, in any of these units."""
+    """Return (code, "") for the one figure that matches every word, or else ("", message)."""
     words = words_of(text, 0, len(text), names)
     times = {word.meaning for word in words if word.role is Role.WHEN} - {"year"}
     unknown = (
@@ -140,7 +140,10 @@ def _read_as_clause(text: str, units: Sequence[str], names: Names) -> tuple[str,
 
 
 def _worded_figures(words: Sequence[Word], units: Sequence[str]) -> Iterator[str]:
-    """A heading has no paragraph, so a wording that expects one fits where no other does."""
+    """Yield the codes of the figures whose declared wording matches a heading's words.
+
+    A heading has no preceding text, so wordings that need context are tried last.
+    """
     own = meanings_of(words)
     beside = frozenset(word.meaning for word in words) - own
     for needs_context in (True,) if own - {"代表"} <= VAGUE else (True, False):
@@ -159,7 +162,10 @@ def _worded_figures(words: Sequence[Word], units: Sequence[str]) -> Iterator[str
 
 
 def _figure_of_districts(words: str, units: Sequence[str]) -> tuple[str, str]:
-    """The vocabulary takes 名额 for the seats that are held, at all levels."""
+    """Return (code, "") for a heading on 名额 or 缺额, or ("", message) if it is not understood.
+
+    The general vocabulary would misread 名额 as the seats that are held, at all levels.
+    """
     match = _OF_DISTRICTS.fullmatch(words)
     if match is None or not {*units} <= {"名", "人", "个"}:
         return "", "台账里没有和这一格对应的数"

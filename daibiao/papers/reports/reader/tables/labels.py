@@ -45,12 +45,12 @@ def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple
 
 
 def _labels(cells: Iterable[Cell]) -> list[str]:
-    """The words of cells; 村　名 is spread to fill its column."""
+    """Return the text of the label cells, without padding spaces (村　名) and nil marks."""
     return [_SPREAD.sub("", word) for word in words_in([*cells]) if word not in NIL_MARKS]
 
 
 def _is_of_pairs(row: Sequence[Cell]) -> bool:
-    """A form has a label before each number: 人代会次数⇥1⇥主席团会议次数⇥6."""
+    """Whether a row alternates labels and numbers: 人代会次数⇥1⇥主席团会议次数⇥6."""
     labels, values = row[::2], row[1::2]
     are_counted = all(is_number(cell.text) or _COUNTED.fullmatch(cell.text) for cell in values)
     return len(_labels(labels)) == len(labels) == len(values) > 1 and are_counted
@@ -62,7 +62,7 @@ def _is_of_headings(rows: Sequence[Sequence[Cell]]) -> bool:
 
 
 def _headings_above(heads: Sequence[Sequence[Cell]], column: int) -> Iterator[Cell]:
-    """A heading merged over several columns stands in the first of them, with a row below it."""
+    """Yield the heading cells over a column, including one merged across from the left."""
     for head, below in zip_longest(heads, heads[1:2]):
         cell = head[column : column + 1]
         is_covered = below and _is_of_headings([below]) and words_in(below[column : column + 1])
@@ -72,7 +72,10 @@ def _headings_above(heads: Sequence[Sequence[Cell]], column: int) -> Iterator[Ce
 
 
 def with_full_name(row_labels: list[str], over: str, names: Names) -> list[str]:
-    """The labels with the full name of a home (上滩村 under 代表之家) or a deputy."""
+    """Return the row labels with the first expanded to a home's or a deputy's known name.
+
+    上滩村 under 代表之家 becomes 上滩村代表之家.
+    """
     first = row_labels[0] if row_labels else ""
     if "之家" in over and first + _HOME in names:
         return [first + _HOME, *row_labels[1:]]
@@ -82,7 +85,10 @@ def with_full_name(row_labels: list[str], over: str, names: Names) -> list[str]:
 
 
 def is_among_numbers(cell: Cell, rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether it is a 无 in a column of numbers; a stroke there often says that none is due."""
+    """Whether a nil cell is a 无 in a column of numbers.
+
+    A dash or slash does not qualify, since it often means that no number is due.
+    """
     column = next(row.index(cell) for row in rows if cell in row)
     others = (other.text for row in rows for other in row[column : column + 1])
     return cell.text.isalpha() and any(map(is_number, others))

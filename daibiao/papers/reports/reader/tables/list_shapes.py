@@ -22,13 +22,13 @@ Row = Sequence[Cell]
 
 @dataclass(frozen=True)
 class ListShape:
-    """A table whose `rows` are all spare, or else `is_typed`: each names what it is about.
+    """The layout of a table that may be filled with one row per record.
 
-    `headings` are those over each column, from the top; a column that its neighbour covers has
-    none. `header` is the text of the last row of headings, and `above` has the lines over the
-    table, the nearest first. Typed rows may have further ones `spare_below`, and `total` is the
-    合计 row under all, or over them if it `is_total_above`. These rows, and any that is only an
-    example, are `start:end` of the text.
+    Its `rows` are all empty, or with `is_typed` each already names its subject. `headings` are
+    those over each column, from the top; a column that its neighbour covers has none. `header` is
+    the text of the last row of headings, and `above` has the lines over the table, the nearest
+    first. Typed rows may have empty rows `spare_below`, and `total` is the 合计 row under all, or
+    over them if it `is_total_above`. These rows, and any example row, span `start:end` of the text.
     """
 
     headings: tuple[tuple[str, ...], ...]
@@ -44,7 +44,7 @@ class ListShape:
 
 
 def find_list_shapes(text: str) -> Iterator[ListShape]:
-    """Yield them in the order of the text, which was read with its blanks."""
+    """Yield, in order, each table that has headings over rows to fill; blanks must be marked."""
     lines, rows, at = text.split("\n"), list[Row](), 0
     starts = []
     for line in lines:
@@ -80,7 +80,7 @@ def find_list_shapes(text: str) -> Iterator[ListShape]:
 
 
 def is_row_of_list(cells: Sequence[str]) -> bool:
-    """Whether a row may be a record's: it is no total, no note, and begins with no label."""
+    """Whether a row can hold a record: it is not a total or a note, and starts with no label."""
     words = [
         "".join(cell.split()) for cell in cells if cell.strip() and not is_number(cell.strip())
     ]
@@ -123,7 +123,10 @@ def _body_below(rows: Sequence[Row], header: int) -> range:
 
 
 def _first_heading_row(rows: Sequence[Row], last: int, limit: int) -> int:
-    """A row belongs to the headings below it if cells are merged across or down between them."""
+    """Return the index of the top row of the table heading that ends at row `last`.
+
+    A row belongs to the headings below it if cells are merged across or down between them.
+    """
     first = last
     while first > limit and last - first + 1 < MAX_HEADING_ROWS and _is_header(rows[first - 1]):
         upper, lower = _texts(rows[first - 1]), _texts(rows[first])

@@ -102,7 +102,7 @@ _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
 def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
-    """Yield the slots that fill a cell below a heading, each with its measure word."""
+    """Yield the numbers and blanks that fill a body cell together with their unit: 30人次."""
     counts = (slot for slot in slots if not parse_age_range(slot.text))  # 36-55岁 is a heading
     by_span = {(slot.start, slot.text): slot for slot in counts if PLAIN_NUMBER.match(slot.text)}
     for heads, *rows in tables_in(text):
@@ -176,7 +176,7 @@ def total_row_figures(
 def total_column_figures(
     rows: Sequence[Sequence[SumCell]], figures: Mapping[int, str]
 ) -> Iterator[tuple[int, str]]:
-    """For the column 合计 the year's figure, where the other columns are its twelve months."""
+    """Yield (offset, code of the year's figure) for each 合计 cell in a row of twelve months."""
     column = next((at for at, (_, head) in enumerate(rows[0]) if at and _SUM.fullmatch(head)), 0)
     if not column:
         return
@@ -204,7 +204,7 @@ class _TableTitle:
 
 @dataclass(frozen=True)
 class _CellReading:
-    """The `figure` that settles a cell, or `why` none does and the codes that are `likely`."""
+    """A cell's certain `figure` code, or else `why` it has none and the `likely` codes."""
 
     figure: str = ""
     why: str = ""
@@ -229,8 +229,9 @@ def with_cells(
 def _compared_cells(
     text: str, slots: Sequence[Slot], paragraphs: Sequence[ScopedParagraph], town: TownSetting
 ) -> Iterator[NumberBinding]:
-    """A binding for each number that stands alone in a cell, and for each of `slots` that does so
-    with its measure word.
+    """Yield a binding for each table cell that is just a number, with or without its unit.
+
+    A comparison with last year gets this year's cell in the same row as its `compared_slot`.
     """
     tabbed = with_tabs(text)
     cells = _without_guessed_sums(_cell_bindings(tabbed, slots, paragraphs, town), tabbed)
@@ -294,7 +295,7 @@ def _cell_bindings(
 
 
 def _without_guessed_sums(bindings: Iterable[NumberBinding], text: str) -> Iterator[NumberBinding]:
-    """Yield the bindings; a blank that adds up the rows above it gets no offer but that sum."""
+    """Yield the bindings, removing the suggested figures of blanks that sum the rows above."""
     sums = {
         cell.start
         for cell, _ in column_sums(text)
@@ -308,7 +309,7 @@ def _without_guessed_sums(bindings: Iterable[NumberBinding], text: str) -> Itera
 def _read_headings(
     readings: list[list[str]], title: _TableTitle, time: HeadingTime, town: TownSetting
 ) -> _CellReading:
-    """Return the catalogue's figure for a cell's headings, or else the queries that they mean."""
+    """Return the figure that a cell's headings name, or else the queries that they may mean."""
     code, why = _first_match(readings, title.subject, town.names)
     is_sum_of_rows = any(map(names_total, readings[0][:1]))
     queries = [] if is_sum_of_rows else read_cross_cell(readings[0], title.caption, town)
@@ -333,7 +334,7 @@ def _has_same_rows(code: str, other: str) -> bool:
 def _with_first_offers(
     binding: NumberBinding, codes: Iterable[str], town: TownSetting
 ) -> NumberBinding:
-    """Return the binding with these codes, counted for its rows, before its other offers."""
+    """Return the binding with `codes`, filtered by its selection, as its first suggestions."""
     narrowed = (binding.selection.narrow(code, town) for code in codes)
     offers = [link_to(code) for code, left in narrowed if not left]
     if not offers or binding.figure:
@@ -342,13 +343,16 @@ def _with_first_offers(
 
 
 def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:
-    """A later quarter's 已答复 counts only the replies to its own matters, but may mean all."""
+    """Whether a figure omits matters received before the period that the form may want counted.
+
+    For a later quarter, 已答复 counts only replies to matters received in that quarter.
+    """
     base, _, filters = code.partition("@")
     return frame.begins_late and base in _STEPS_OF_MATTERS and YEAR_TO_DATE not in filters
 
 
 def _with_totals(rows: Sequence[list[Cell]], figures: dict[int, str]) -> dict[int, str]:
-    """Add the figures of the cells that sum a row or a column."""
+    """Return `figures` (cell offset → code) with the codes of the 合计 row and column added."""
     cells = [[(cell.start, cell.text) for cell in row] for row in rows]
     figures = figures | dict(total_column_figures(cells, figures))
     return figures | dict(total_row_figures(cells, figures))
@@ -362,7 +366,7 @@ def _in_its_time(match: tuple[str, str], time: HeadingTime) -> tuple[str, str]:
 def _selection_at(
     text: str, offset: int, paragraphs: Sequence[ScopedParagraph], town: TownSetting
 ) -> RowSelection:
-    """What is counted for a period that a form's title does not clearly name is only offered."""
+    """Return the selection at `offset`, marked as guessed if the form's period is unclear."""
     above = paragraphs[: bisect(paragraphs, offset, key=attrgetter("start"))]
     selection = above[-1].selection if above else RowSelection(subject=town.owner)
     is_unclear = period_of_form(text).is_unclear and not town.frame.years
@@ -372,7 +376,7 @@ def _selection_at(
 def _labelled(
     rows: Sequence[list[Cell]], blanks: Mapping[int, FormSlot], names: Names
 ) -> list[tuple[Cell, list[str]]]:
-    """Return the numbers and blanks with their headings; a blank has those of the form."""
+    """Return each number or blank cell of a table with its row labels and column headings."""
     labelled = dict(labelled_numbers(rows, names))
     for cell in (cell for row in rows for cell in row):
         if blank := blanks.get(cell.start):
@@ -387,7 +391,7 @@ def _for_its_rows(
     town: TownSetting,
     title: str,
 ) -> NumberBinding:
-    """Return a cell's binding as counted for the paper's subject, with the classifier's offers."""
+    """Return a cell's binding filtered by the selection, or with the classifier's suggestions."""
     if binding.why == _NOT_OF_THE_PERIOD:
         return binding
     if binding.figure:
@@ -419,7 +423,10 @@ def _for_its_rows(
 
 
 def _under_name(card_name: str | None, labels: list[str], town: TownSetting) -> list[list[str]]:
-    """Return the ways to read a card's cell. More figures narrow to a subject than to a name."""
+    """Return a list of one reading: the cell's labels, led by the name typed on its form.
+
+    The name is left out if it is the paper's subject, by which more figures can be filtered.
+    """
     if not card_name or card_name in labels:
         return [labels]
     name = f"代表{card_name}" if f"代表{card_name}" in town.names else card_name
@@ -448,7 +455,7 @@ def _names_part_of_term(labels: Iterable[str]) -> bool:
 
 
 def _time_words(text: str) -> dict[str, str]:
-    """Headings that name the report's year, or the year before."""
+    """Map headings that name the reported year (2026年度) to 本年, and the year before to 上年."""
     year = parse(text).reported_year() or 0
     return {
         f"{named_year}年{suffix}": words
@@ -458,7 +465,7 @@ def _time_words(text: str) -> dict[str, str]:
 
 
 def _table_subject(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
-    """What a table counts by the title over it, and the measure that a heading names."""
+    """Return the noun that a table counts, from its caption, and the headings' measure word."""
     things = nouns_in(caption_of(text, rows))
     if all(is_number(row[0].text) for row in rows[1:]):
         things = nouns_in(rows[0][0].text) or things  # 收到建议⇥已答复⇥已办结
@@ -473,7 +480,7 @@ def _first_match(readings: list[list[str]], subject: list[str], names: Names) ->
 
 
 def _match(labels: list[str], subject: list[str], names: Names) -> tuple[str, str]:
-    """Return a cell's figure, or why it has none. The table's subject helps where labels fail."""
+    """Return (code, "") or ("", reason) for a cell; retry with the table's subject if need be."""
     match = figure_for_headings(labels, names)
     if subject and not match[0]:
         return _match_with_subject(labels, subject, names) or match

@@ -16,9 +16,10 @@ Headings = Sequence[str]  # those over one column, from the top
 
 
 def rate_columns(columns: Sequence[Headings]) -> dict[int, tuple[int, int]]:
-    """Return the columns of the part and the whole for each rate whose headings leave no doubt.
+    """Map each rate column's index to the indexes of its numerator and denominator, if certain.
 
-    办结率 is 办结 by the only column of its group that is a whole, and 占比 its left neighbour's.
+    办结率 is 办结 divided by the only total in its group of columns; for 占比 the numerator is the
+    column to its left.
     """
     labels = [_counted(headings) for headings in columns]
     rates = {}

@@ -39,7 +39,7 @@ class HeadingTime:
     is_countable: bool = True
 
     def narrow(self, code: str) -> str:
-        """Return the code as counted for these days; "" if it cannot be."""
+        """Return the figure code limited to these days; "" if that is not possible."""
         if not self.is_countable:
             return ""
         # What there is on the cut-off day is the same for the year so far, but for no other part.
@@ -50,7 +50,7 @@ class HeadingTime:
 
 
 def period_lines(lines: Iterable[str]) -> Iterator[NamedPeriod]:
-    """Yield the time of each title, of 统计时间：, and of a line that is a period and no more."""
+    """Yield the period that each title, 统计时间： line or bare period line names."""
     for line in lines:
         if labelled := _LABELLED_TIME.search(line.replace("\t", "")):
             named = read_period(labelled[1] + labelled[2] if labelled[1] == "截止" else labelled[2])
@@ -116,7 +116,10 @@ def _time_of(label: str, frame: CountedYears) -> HeadingTime | None:
 
 
 def _part_of_year(label: str, frame: CountedYears) -> HeadingTime | None:
-    """A form for one quarter has no rows of another to count."""
+    """Return the months that a heading such as 二季度 names; None for any other heading.
+
+    Months outside the paper's period are marked as not countable.
+    """
     words = words_of(label, 0, len(label))
     if (
         len(words) != 1
