@@ -11,7 +11,11 @@ _CODE = re.compile(rf"{re.escape(RECORD_PREFIX)}([a-z_]+)\.([a-z_]+)(?:@id=(-?[0
 
 @dataclass(frozen=True)
 class Citation:
-    """`key` counts from `Scope.key_origin`. The detail COUNT has none: it cites the whole kind."""
+    """A reference from a paper to one detail of a record, such as an inspection's topic.
+
+    `key` is the record's id relative to `ReportScope.key_origin`. The detail COUNT has no key: it
+    refers to the number of records of that `kind`.
+    """
 
     kind: str
     detail: str
@@ -19,7 +23,7 @@ class Citation:
 
     @classmethod
     def parse(cls, code: str) -> Citation | None:
-        """Return the citation in a chip's code, or None for any other code."""
+        """Parse a code such as `record.inspection.topic@id=12`; None for any other code."""
         match = _CODE.fullmatch(code)
         if match is None or (match[2] == COUNT) != (match[3] is None):
             return None

@@ -17,10 +17,11 @@ from daibiao.papers.reports.writing.totals.counting import assess_counts, counts
 
 
 class CountedValues(Mapping[str, FigureValue]):
-    """The figures of the catalogue and the filtered `parts`, by their codes.
+    """A lazy mapping from figure code to its value for one place and period.
 
-    The parts and the `expected` codes are counted at once, and are in `counts`. Any other figure is
-    counted when it is first looked up, together with those of its register.
+    It covers the catalogue and the filtered figures `parts`. The parts and the `expected` codes are
+    counted at once, and are in `counts`. Any other figure is counted when it is first looked up,
+    together with those of its register.
     """
 
     def __init__(

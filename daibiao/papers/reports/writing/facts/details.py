@@ -26,7 +26,10 @@ MAX_ATTENDEES = 6
 
 
 class QuotingKind(Enum):
-    """What a detail's words are, which decides how they leave the office (`sheet/outgoing.py`)."""
+    """The privacy class of a record's detail, which decides how it is sent to a chat model.
+
+    See `sheet/outgoing.py`.
+    """
 
     VALUE = auto()  # a number, a day, a choice, or the name of a deputy or an official
     TITLE = auto()  # names a public thing; it goes with possible names masked
@@ -36,13 +39,14 @@ class QuotingKind(Enum):
 
 @dataclass(frozen=True)
 class RecordDetail:
-    """`write` gets the record and returns its words, or "" where they are not known.
+    """Something that a paper may quote from a record, with the function that formats it.
 
-    `path` is the lookup path of the column. `is_person` marks a deputy's or an official's name.
-    With `part`, `write` gets the record's story instead of the record, and quotes that part.
-    What `is_prose` is somebody's wording rather than a value, and is never refreshed inside a
-    sentence that a person edited. A detail is left out where the story's part `unless_in` says it.
-    Its words are held back from a model unless its `quoting` says otherwise.
+    `write` gets the record and returns the text, or "" if unknown. `path` is the lookup path of the
+    column. `is_person` marks a deputy's or an official's name. With `part`, `write` gets the
+    record's `Story` (problem, action, result) instead, and quotes that part. What `is_prose` is
+    free text rather than a value, and is never refreshed inside a sentence that a person edited.
+    The detail is omitted if the `Story` part `unless_in` already contains it. It is withheld from
+    chat models unless `quoting` says otherwise.
     """
 
     path: str
@@ -67,17 +71,17 @@ def value_at(row: Any, path: str) -> Any:
 
 
 def value(path: str, write: Callable[[Any, ReportScope], str]) -> RecordDetail:
-    """Words that the program works out, and that hold nothing that somebody typed freely."""
+    """Return a detail that the program computes and that holds no free text."""
     return RecordDetail(path, write, quoting=QuotingKind.VALUE)
 
 
 def title(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
-    """The name of a public thing: an event, a project, a suggestion, a place or a unit."""
+    """Return a detail that names a public thing: an event, project, suggestion, place or unit."""
     return replace(text(path, phrase), quoting=QuotingKind.TITLE)
 
 
 def topic(detail: RecordDetail) -> RecordDetail:
-    """A title that says what somebody put forward: a suggestion's, or an item of an agenda."""
+    """Return the detail classed as a title that may be about one person, like a suggestion's."""
     return replace(detail, quoting=QuotingKind.TOPIC)
 
 
@@ -86,7 +90,10 @@ def text(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetai
 
 
 def event_title(*, is_from_news: bool) -> RecordDetail:
-    """The quoted title of an event of that origin: a ledger has a subject, an item a headline."""
+    """Return a detail that quotes an event's title, if its `is_from_news` has this value.
+
+    An event from a ledger is titled by its subject, one from a news item by a headline.
+    """
 
     def write(row: Any, _: ReportScope) -> str:
         event = row.event
@@ -102,7 +109,7 @@ def story(part: str, phrase: Callable[[str], str] = phrases.clauses) -> RecordDe
 
 
 def story_answer() -> RecordDetail:
-    """The result, if it has to be told as the unit's answer."""
+    """Return a detail that quotes a record's result, only if that is the handling unit's reply."""
 
     def write(told: Story, _: ReportScope) -> str:
         return phrases.clauses(widen_stops(told["result"])) if told.is_answer else ""
@@ -111,7 +118,7 @@ def story_answer() -> RecordDetail:
 
 
 def story_quotation() -> RecordDetail:
-    """The problem, if it is in the speaker's own words."""
+    """Return a detail that quotes a record's problem, only if in the speaker's own words."""
 
     def write(told: Story, _: ReportScope) -> str:
         return phrases.clauses(widen_stops(told["problem"])) if told.is_quotation else ""
@@ -128,12 +135,12 @@ def person(path: str) -> RecordDetail:
 
 
 def number(path: str) -> RecordDetail:
-    """A numeric column; zero is omitted."""
+    """Return a detail that formats a numeric column; it gives "" for zero."""
     return value(path, lambda row, _: format_number(n) if (n := value_at(row, path)) else "")
 
 
 def head_count(path: str) -> RecordDetail:
-    """The deputies at an event: 12, or 40余."""
+    """Return a detail that gives the number of deputies at an event: 12, or 40余."""
     return value(path, lambda row, _: str(row.event.head_count(getattr(row, path)) or ""))
 
 
@@ -148,7 +155,10 @@ def _yuan(amount: Decimal | None) -> str:
 
 
 def budget_total(stage: str) -> RecordDetail:
-    """The year's total of the line's side; nothing for a stage that no line has reached."""
+    """Return a detail with the year's revenue or spending total at a stage of the budget.
+
+    It gives "" if no line on the same side of the budget has an amount for that stage.
+    """
 
     def write(line: Any, _: ReportScope) -> str:
         budget = budget_of(line.township_id, line.year)
@@ -163,12 +173,15 @@ def choice(path: str) -> RecordDetail:
 
 
 def when(path: str, **words: str) -> RecordDetail:
-    """The words given for the column's value; nothing for other values."""
+    """Return a detail that maps a column's value to text by `words`; "" for other values."""
     return value(path, lambda row, _: words.get(value_at(row, path), ""))
 
 
 def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
-    """The words of the first figure that counts the record: its state on the cut-off day."""
+    """Return a detail with the text for the first figure in `words` that counts the record.
+
+    This gives the record's state on the cut-off day.
+    """
 
     def write(row: Any, scope: ReportScope) -> str:
         return next((word for code, word in words.items() if scope.counts(code, row.pk)), "")
@@ -177,7 +190,10 @@ def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
 
 
 def month(path: str) -> RecordDetail:
-    """The month, with its year where that is not plain; nothing after the cut-off day."""
+    """Return a detail that writes a date as 3月, or 2025年3月 if the year is ambiguous.
+
+    It gives "" for a date after the cut-off day.
+    """
 
     def write(row: Any, scope: ReportScope) -> str:
         on: date | None = value_at(row, path)
@@ -190,7 +206,7 @@ def month(path: str) -> RecordDetail:
 
 
 def once_dated(path: str, detail: RecordDetail) -> RecordDetail:
-    """The detail, if the day at `path` has come when the paper is read."""
+    """Return `detail`, giving "" unless the date at `path` is on or before the speech's day."""
 
     def write(row: Any, scope: ReportScope) -> str:
         on = value_at(row, path)
@@ -200,7 +216,7 @@ def once_dated(path: str, detail: RecordDetail) -> RecordDetail:
 
 
 def project_name() -> RecordDetail:
-    """The name of a voted project, or of the one that has replaced it."""
+    """Return a detail with a voted project's name, or its replacement's once it is replaced."""
 
     def write(row: Any, scope: ReportScope) -> str:
         is_replaced = row.replaced_on and row.replaced_on <= scope.speech_day
@@ -210,7 +226,10 @@ def project_name() -> RecordDetail:
 
 
 def year_of_term(path: str) -> RecordDetail:
-    """The year, only in a paper on several years, and unless the whole sentence has it."""
+    """Return a detail that writes a date's year, only in a paper on several years.
+
+    It is omitted if the clerk's own sentence on the record already has the year.
+    """
 
     def write(row: Any, scope: ReportScope) -> str:
         on: date | None = value_at(row, path)
@@ -220,7 +239,7 @@ def year_of_term(path: str) -> RecordDetail:
 
 
 def later_month(path: str, earlier: str) -> RecordDetail:
-    """The month, for a sentence that has named the month of `earlier`: 当月 if it is the same."""
+    """Return a detail that writes a date's month, or 当月 if `earlier` is in the same month."""
 
     def write(row: Any, scope: ReportScope) -> str:
         words = month(path).write(row, scope)
@@ -230,7 +249,7 @@ def later_month(path: str, earlier: str) -> RecordDetail:
 
 
 def latest_day(*paths: str) -> RecordDetail:
-    """The last of these days that has come: the date of a paper that tells of all of them."""
+    """Return a detail with the latest of these dates that is not after the cut-off day."""
 
     def write(row: Any, scope: ReportScope) -> str:
         days = [day for path in paths if (day := value_at(row, path)) and day <= scope.cut_off]
@@ -251,7 +270,7 @@ def event_day(*, with_year: bool = False) -> RecordDetail:
 
 
 def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False) -> RecordDetail:
-    """The titles or names of the first few related rows, with 等 if there are more."""
+    """Return a detail that lists the first few related rows by name, with 等 if there are more."""
 
     def write(row: Any, _: ReportScope) -> str:
         items = [*dict.fromkeys(map(phrase, value_at(row, path).all()))]
@@ -265,7 +284,7 @@ def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False)
 
 
 def activity_way(row: Any, _: ReportScope) -> str:
-    """What kind of activity it was, to stand before 活动; nothing for 其他."""
+    """Return an activity's category, worded to stand before 活动; "" for 其他."""
     label = "" if row.kind == ActivityKind.OTHER else row.get_kind_display()
     return phrases.short(row.local_kind or label).removesuffix("活动")
 

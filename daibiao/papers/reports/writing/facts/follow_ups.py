@@ -25,7 +25,10 @@ Write = Callable[[Sequence[History], ReportScope], str]
 
 
 def follow_up_details(slug: str) -> dict[str, RecordDetail]:
-    """Return the details for a kind of that register. The `mended_` ones are of one example."""
+    """Return, by name, the quotable details of the follow-up tasks of a register's records.
+
+    Those named `mended_…` all describe the same closed task, chosen as an example.
+    """
 
     def detail(write: Write, quoting: QuotingKind = QuotingKind.VALUE) -> RecordDetail:
         return RecordDetail(
@@ -72,13 +75,16 @@ def _count(*states: State) -> Write:
 
 
 def _handed_month(handed: Sequence[History], scope: ReportScope) -> str:
-    """The month in which the present units got them, if it is the same for all."""
+    """Return the month in which the follow-ups went to their current units; "" if they differ."""
     months = {month("taken_on").write(one.latest(*SETS_UNIT), scope) for one in handed}
     return months.pop() if len(months) == 1 else ""
 
 
 def _units(handed: Sequence[History], scope: ReportScope) -> str:
-    """No unit is named if one has passed its item on since: the hall would blame the wrong one."""
+    """Return the first few units that are responsible for the follow-ups, joined by 、.
+
+    Return "" if a task was reassigned after the cut-off day: listeners would blame the wrong unit.
+    """
     now = {item.pk: item.unit for item in scope.moved_follow_ups} if handed else {}
     if any(now.get(one.item.pk, one.item.unit) != one.item.unit for one in handed):
         return ""
@@ -87,7 +93,7 @@ def _units(handed: Sequence[History], scope: ReportScope) -> str:
 
 
 def _of_example(write: Callable[[History, ReportScope], str]) -> Write:
-    """Write of the closed follow-up of which most can be told."""
+    """Wrap `write` so that it describes the closed follow-up with the most quotable details."""
 
     def write_example(handed: Sequence[History], scope: ReportScope) -> str:
         closed = [one for one in handed if one.item.closed_on and _matter(one, scope)]
@@ -115,7 +121,7 @@ def _revisit_month(history: History, scope: ReportScope) -> str:
 
 
 def _open_example(handed: Sequence[History], scope: ReportScope) -> History | None:
-    """Return the open follow-up to tell, by preference one that failed a second look."""
+    """Return an open follow-up to quote, preferring one that failed a re-inspection, or None."""
     quotable = [one for one in handed if one.item.state in OPEN and _matter(one, scope)]
     return min(quotable, key=lambda one: _standing_relapse(one) is None, default=None)
 
@@ -137,7 +143,10 @@ def _relapse_month(handed: Sequence[History], scope: ReportScope) -> str:
 
 
 def _quotable(text: str, scope: ReportScope) -> str:
-    """Return one short, harmless sentence whole, or nothing. A county quotes no unseen words."""
+    """Return the text if it is one short sentence that exposes nobody, else "".
+
+    Always "" in a county's paper, which quotes no unreviewed text.
+    """
     words = phrases.sentences(text)
     if scope.town is None or len(words) > MAX_QUOTED_LENGTH or may_expose_someone(words):
         return ""

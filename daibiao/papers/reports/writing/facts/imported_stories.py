@@ -19,11 +19,11 @@ def note_story(
     texts: Mapping[str, str],
     is_replaceable: Callable[[RecordNote], bool],
 ) -> tuple[RecordNote, dict[str, object]] | None:
-    """Return the record's unsaved note with these `texts` by part, and the words they replace.
+    """Return a record's unsaved note with imported `texts`, and the field values they replace.
 
-    Returns None if nothing changes. `is_replaceable` says whether only imports wrote a note; words
-    that somebody typed are never replaced. A text that is too long for a story, or names a
-    resident, stays only in the record's remark.
+    `texts` is keyed by "problem" or "action". Returns None if nothing changes. `is_replaceable`
+    says whether only imports wrote a note; text that somebody typed is never replaced. A text that
+    is too long for the note, or names a resident, stays only in the record's remark.
     """
     note = RecordNote.objects.filter(township=township, book=register, row=row).first()
     may_replace = note is None or is_replaceable(note)

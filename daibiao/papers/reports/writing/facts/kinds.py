@@ -64,15 +64,15 @@ from daibiao.records.supervision.steps import Verb
 
 @dataclass(frozen=True)
 class RecordKind:
-    """A set of records of the register `register_slug`.
+    """A named set of records that papers may cite, with the `details` that they may quote.
 
-    `order` puts the weightiest first; `varied` are the details in which chosen cases should differ.
-    `parent` leads from a row of a child table to the register's row. `of_deputy` narrows the set in
-    a deputy's own report. `field_detail` names the detail by which a record belongs to a field
-    such as roads. An `is_related` set is not narrowed to the event of a paper: its query does that.
-    A set that `is_achievement` is told from only where the thing was done, or as the clerk chose.
-    Records whose `identity` details have the same words are one matter, and are told once. Such a
-    matter is not told as closed while one of the kinds `open_as` has it too.
+    `order` puts the most important first; `varied` are the details in which chosen examples should
+    differ. `parent` leads from a row of a child table to the row of the register `register_slug`.
+    `of_deputy` filters the set in a deputy's own report. `field_detail` names the detail that
+    assigns a record to a policy area such as roads. An `is_related` set is not filtered to the
+    event of a paper: its query does that. From a set that `is_achievement`, only records shown to
+    be done or chosen by the clerk are cited. Records with equal `identity` details are one matter
+    and are cited once; it is not cited as closed while one of the sets `open_as` has it too.
     """
 
     label: str

@@ -33,7 +33,7 @@ def main_record(slug: str, row: Any) -> tuple[str, int]:
 
 
 def note_of(entry: RegisterRow) -> RecordNote:
-    """Return the record's note, or an unsaved one without a star."""
+    """Return the record's stored note, or a new unsaved one that is not marked for the report."""
     register_slug, row = main_record(entry.slug, entry.row)
     stored = RecordNote.objects.filter(township=entry.township, book=register_slug, row=row).first()
     return stored or RecordNote(
@@ -42,7 +42,7 @@ def note_of(entry: RegisterRow) -> RecordNote:
 
 
 def refuse_private_words(texts: Iterable[str], town: Township) -> None:
-    """Raise Refused if the words of a story name a resident or hold a masked number."""
+    """Raise Refused if any text names a resident or holds a masked ID or bank card number."""
     words = "\n".join(texts)
     if name := ResidentNames(towns_of(town)).find(words):
         raise NamesResident(name)
@@ -52,7 +52,7 @@ def refuse_private_words(texts: Iterable[str], town: Township) -> None:
 
 @transaction.atomic
 def save_story(*, note: RecordNote, row: Any, texts: Mapping[str, str], by: Author) -> None:
-    """Store the parts of a story as a person saw them. Raises Refused, NotAllowed."""
+    """Save a record's problem, action and result as confirmed. Raises Refused, NotAllowed."""
     refuse_private_words(texts.values(), note.township)
     set_parts(note, row, texts)
     save_note(note=note, by=by)
@@ -75,7 +75,10 @@ def save_note(*, note: RecordNote, by: Author) -> None:
 
 @transaction.atomic
 def confirm_stories(*, chips: Iterable[Chip], facts: ReportFacts, by: Author) -> None:
-    """Confirm the stories and other texts that these chips quote truly, for later papers too."""
+    """Mark the record texts that these linked values quote as confirmed, for later papers too.
+
+    A value whose text no longer matches its record is skipped.
+    """
     town = facts.scope.place.pk
     changed: dict[tuple[str, int], RecordNote] = {}
 
@@ -99,9 +102,9 @@ def confirm_stories(*, chips: Iterable[Chip], facts: ReportFacts, by: Author) ->
 
 @transaction.atomic
 def state_facts(*, scope: ReportScope, values: Mapping[str, str], by: Author) -> list[str]:
-    """Store values by code; an empty one takes its statement back. Return the codes that changed.
+    """Store the clerk's typed facts by code, and return the codes that changed.
 
-    Raises NotAllowed, ValidationError.
+    An empty value deletes the stored fact. Raises NotAllowed, ValidationError.
     """
     town = scope.place.pk
     by.must_write(town)
@@ -124,6 +127,6 @@ def state_facts(*, scope: ReportScope, values: Mapping[str, str], by: Author) ->
 
 
 def last_years_answers(scope: ReportScope) -> dict[str, str]:
-    """Return the answers to the yearly questions of the year before, by code."""
+    """Return what the clerk typed last year for the yearly questions (`year.*`), by code."""
     stated = StatedFact.objects.filter(township=scope.town, year=scope.year - 1)
     return dict(stated.filter(code__startswith="year.").values_list("code", "value"))

@@ -20,7 +20,11 @@ _PREFIX = re.compile("^(?:全?[镇乡]|了)")
 
 @dataclass(frozen=True)
 class NameList:
-    """A phrase that lists names, which items of it are names, and the column that holds them."""
+    """A rule that checks a list of names in a sentence against the records.
+
+    The regex `phrase` finds the list, `item` matches the items that are names, and `kind` and
+    `column` say where those names are recorded.
+    """
 
     phrase: str
     item: str
@@ -39,7 +43,10 @@ _CHECKED = (
 
 
 def unrecorded_names(draft: Draft, facts: ReportFacts, end: int) -> Iterator[Finding]:
-    """Yield a finding for each name before the offset `end` that a kept register does not hold."""
+    """Yield a finding for each unit or village listed before offset `end` that is not on record.
+
+    A register without records is not checked.
+    """
     for check in _CHECKED:
         for match in re.finditer(check.phrase, draft.text[:end]):
             is_marked = MARKS.search(draft.text[match.end() :].partition("。")[0])

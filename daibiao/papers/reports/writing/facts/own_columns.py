@@ -36,7 +36,10 @@ Write = Callable[[Any, ReportScope], str]
 
 @dataclass(frozen=True)
 class OwnColumn:
-    """`labels` are the names under which a form asks for it. `write` gets the subject's row."""
+    """A registered attribute of a deputy, group or home that a form may ask for, such as 性别.
+
+    `labels` are the names that forms use for it; `write` formats it from the subject's row.
+    """
 
     labels: tuple[str, ...]
     write: Write
@@ -49,7 +52,7 @@ class OwnColumn:
 
 
 def record_kind_of(kind: SubjectKind) -> str:
-    """Return the kind of record by which a chip cites these columns."""
+    """Return the `RecordKind` name under which papers cite a subject's attributes: own_deputy."""
     return f"own_{kind}"
 
 
@@ -59,7 +62,7 @@ def rows_of(kind: SubjectKind, scope: ReportScope) -> queries.Rows:
 
 @cache
 def own_columns(kind: SubjectKind) -> Mapping[str, OwnColumn]:
-    """Return the columns by the detail of their citation."""
+    """Return the attributes that forms may ask of a deputy, group or home, by detail name."""
     columns = dict(_register_columns(kind)) if kind in SUBJECT_MODELS else {}
     if kind is SubjectKind.DEPUTY:
         village = columns["village"]
@@ -118,13 +121,16 @@ def _words(column: Column, value: Any) -> str:
 
 
 def only_offered_columns(scope: ReportScope) -> frozenset[str]:
-    """Return the columns that no heading settles: a village is only a guess at a district."""
+    """Return the attributes that are only suggested, never filled in automatically.
+
+    That is `district` where no districts are recorded: the village is only a guess at it.
+    """
     has_districts = District.objects.filter(township__in=scope.towns).exists()
     return frozenset() if has_districts else frozenset({"district"})
 
 
 def _district(person: Any, scope: ReportScope) -> str:
-    """A roster without districts has its 选区 as the village."""
+    """Return a deputy's electoral district (选区), or the village if none is recorded."""
     seat = _register_row(SubjectKind.DEPUTY, person, scope)
     return str((seat and seat.district) or person.village or "")
 

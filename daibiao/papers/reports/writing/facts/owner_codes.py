@@ -26,7 +26,10 @@ _NAMES_A_ROW = frozenset({"village", "home", "person", "group"})
 
 
 def code_for(owner: Owner | None, code: str) -> str:
-    """Return the code as it counts for this owner, in place of any other; "" if it cannot."""
+    """Return the figure code limited to one deputy, group, home or village; "" if impossible.
+
+    `owner` replaces any that the code already has.
+    """
     whole = figure_of(base_of(code)) if figure_of(code) else None
     if whole is None or owner is None:
         return ""
@@ -44,7 +47,7 @@ def code_for(owner: Owner | None, code: str) -> str:
 
 
 def without_owner(code: str) -> str:
-    """Return a row's code without the name that narrows it to that row."""
+    """Return a figure code without its filter for a deputy, group, home or village."""
     code = without_subject(code)
     if query := _query_of(code):
         kept = {key: one for key, one in query.conditions.items() if key not in _VILLAGE_COLUMNS}
@@ -63,12 +66,12 @@ def _query_of(code: str) -> Query | None:
 
 
 def sample_owner(kind: SubjectKind | None) -> Owner:
-    """Return an owner of that kind, or else a village, to try whether a figure can be narrowed."""
+    """Return a dummy subject of that kind (None: a village), to test a figure's filters."""
     return Subject(kind, 0) if kind else "村"
 
 
 def figures_countable_for(owner: Owner, first: Iterable[str] = ()) -> list[Figure]:
-    """Return the town's figures that can be narrowed to the owner, those of `first` first."""
+    """Return the figures that can be counted for this subject or village, `first` leading."""
     offered = (without_owner(code) for code in first if figure_of(code))
     kind = sample_owner(owner.kind if isinstance(owner, Subject) else None)
     codes = [*(code for code in offered if code_for(owner, code)), *_countable_for(kind)]

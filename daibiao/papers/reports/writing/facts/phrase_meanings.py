@@ -20,7 +20,10 @@ from daibiao.text.prose.document import parse
 
 
 def remembered_figures(township: Township) -> RememberedFigures:
-    """Return the figures chosen per phrase: the town's own first, then the newest."""
+    """Map each phrase to the figure codes chosen for it and who chose them; the town's first.
+
+    Choices of the county's other towns follow, the newest first.
+    """
     scope = Q(township=township)
     if township.county_id:
         scope |= Q(township__county=township.county_id)
@@ -37,7 +40,7 @@ def remembered_figures(township: Township) -> RememberedFigures:
 
 
 def remember_figure(*, township: Township, phrase: str, code: str, by: Author) -> None:
-    """Store what a signed paper's phrase counts, in place of any other. Raises NotAllowed."""
+    """Store which figure a phrase meant in a signed paper, replacing any. Raises NotAllowed."""
     existing = Meaning.objects.filter(township=township, phrase=phrase).first()
     if existing and existing.is_signed and existing.code == code:
         return
@@ -47,13 +50,13 @@ def remember_figure(*, township: Township, phrase: str, code: str, by: Author) -
 
 
 def forget_phrase(*, township: Township, phrase: str, by: Author) -> None:
-    """Delete what the township has learnt about the phrase, if anything. Raises NotAllowed."""
+    """Delete the figure that a township has stored for a phrase, if any. Raises NotAllowed."""
     rows = Meaning.objects.filter(township=township, phrase=phrase)
     delete(rows=rows, township=township.pk, by=by)
 
 
 def guessed_chips(draft: Draft, township: Township | None) -> set[int]:
-    """Return the offsets of a renewed draft's numbers whose figures nobody has chosen."""
+    """Return the offsets of a draft's linked numbers whose figure no person has chosen."""
     chosen, slots = remembered_figures(township) if township else {}, parse(draft.text).slots
     phrases = dict(zip((slot.start for slot in slots), phrases_of(draft.text, slots), strict=True))
     return {

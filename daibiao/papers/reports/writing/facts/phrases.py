@@ -151,7 +151,7 @@ def session_numbers(title: str) -> tuple[int, int]:
 
 
 def full_session_name(term: int, number: int) -> str:
-    """Return the official name; empty if a number is not known."""
+    """Return 第十八届人民代表大会第七次会议 for 18 and 7; "" if either number is 0."""
     return (
         f"第{in_chinese(term)}届人民代表大会第{in_chinese(number)}次会议" if term and number else ""
     )
@@ -163,18 +163,18 @@ def trainer(text: str) -> str:
 
 
 def sentences(text: str) -> str:
-    """Return the clerk's lines as running text, without the last full stop."""
+    """Join the lines of a text with 。, without a final full stop."""
     lines = (line.strip().rstrip("。；;，,.！!") for line in text.splitlines())
     return "。".join(filter(None, lines))
 
 
 def whole_sentence(text: str) -> str:
-    """Return the clerk's sentence for a pattern that adds the last full stop."""
+    """Join a text's lines with 。 and drop the final one, also inside a closing quote."""
     return re.sub("。”$", "”", sentences(text))
 
 
 def _items(text: str) -> list[str]:
-    """Return the clerk's lines; without their labels if she numbered them 1, 2, 3."""
+    """Return a text's non-empty lines, without their numbers if they are numbered 1, 2, 3."""
     lines = [item for line in text.splitlines() if (item := sentences(line))]
     items = []
     for number, line in enumerate(lines, 1):
@@ -186,7 +186,7 @@ def _items(text: str) -> list[str]:
 
 
 def enumeration(text: str) -> str:
-    """Return the clerk's lines as 一是…；二是…, to follow 主要是 or 建议."""
+    """Join a text's lines as 一是…；二是…, to follow 主要是 or 建议; one line gets no number."""
     items = _items(text)
     if len(items) == 1:
         return items[0]
@@ -194,22 +194,22 @@ def enumeration(text: str) -> str:
 
 
 def proposals(text: str) -> str:
-    """Return the lines to follow 建议, which a single proposal then need not say again."""
+    """Join a text's lines as 一是…；二是… to follow 建议; a single line loses its own 建议."""
     return enumeration(text).removeprefix("建议")
 
 
 def clauses(text: str) -> str:
-    """Return the clerk's lines as the clauses of one sentence."""
+    """Join a text's lines with ； as the clauses of one sentence."""
     return "；".join(filter(None, map(sentences, text.splitlines())))
 
 
 def self_opening(text: str) -> str:
-    """Return a result that brings its own opening, and so takes no 经办理 before it."""
+    """Return a result text if it opens with 经, 目前 etc. and so needs no 经办理; else ""."""
     return clauses(text) if text.startswith(("经", "目前", "现在", "现已", "截至")) else ""
 
 
 def attributed(text: str) -> str:
-    """Return the lines if they say who spoke, and so need no 代表们建议 before them."""
+    """Return the text if it says who spoke, and so needs no 代表们建议 before it; else ""."""
     return sentences(text) if _ATTRIBUTED.search(text) else ""
 
 
@@ -231,7 +231,7 @@ def first_proposal(text: str) -> str:
 
 
 def accomplished(text: str) -> str:
-    """Return the sentences that announce nothing; by the year's end a 下一步 is out of date."""
+    """Return the text without sentences on future plans (下一步), which are stale by year end."""
     return "。".join(s for s in sentences(text).split("。") if not _AHEAD.search(s))
 
 
@@ -271,7 +271,7 @@ def quoted(title: str) -> str:
 
 
 def own_title(title: str) -> str:
-    """Return the title in quotation marks, unless it only names the event's kind."""
+    """Return the title in quotation marks; "" if it is only a category name such as 视察."""
     return "" if title in _KIND_NAMES else quoted(title)
 
 

@@ -12,7 +12,7 @@ from daibiao.records.catalogue.resident_finder import ResidentFinder
 
 
 class ResidentNames(ResidentFinder):
-    """Finds all the residents of some towns, as the records are now."""
+    """Finds residents' names in a text, using the current records of some towns."""
 
     def __init__(self, towns: QuerySet[Township]) -> None:
         people = self.people = NamedPeople(towns)
@@ -27,7 +27,10 @@ class ResidentNames(ResidentFinder):
         return super().recorded(text)
 
     def finds_the_same(self, other: ResidentNames, texts: Iterable[str]) -> bool:
-        """Whether both know the same public names, and no name that differs is in the texts."""
+        """Whether this finder and `other` would find the same names in these texts.
+
+        Both must know the same public names, and no name in which they differ may occur in them.
+        """
         mine, theirs = self.people, other.people
         if _public_names(mine) != _public_names(theirs):
             return False
@@ -41,7 +44,7 @@ class ResidentNames(ResidentFinder):
         return next((text[start:end] for start, end in self.spans(text)), "")
 
     def named_in(self, text: str) -> list[str]:
-        """Return the residents of a text: the confidential, then others on record, then guesses."""
+        """Return the residents' names in a text: confidential, then recorded, then guessed."""
         names = dict.fromkeys(text[start:end] for start, end in self.spans(text))
         recorded = self.people.residents | self.people.erased
         return sorted(names, key=lambda name: (name not in self.confidential, name not in recorded))

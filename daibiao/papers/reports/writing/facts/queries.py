@@ -49,7 +49,7 @@ def took_part(person: int) -> Q:
 
 
 def solved_suggestions(scope: ReportScope) -> Rows:
-    """Those of class A, and a town's closed ones whose remark alone says what was done."""
+    """Return class A (solved) suggestions, and a town's closed ones with a result in the remark."""
     solved = counted("suggestions.class_a", scope).exclude(satisfaction="dissatisfied")
     if scope.town is None:
         return solved
@@ -67,12 +67,12 @@ def late_replies(scope: ReportScope) -> Rows:
 
 
 def after_cut_off(column: str, scope: ReportScope) -> Q:
-    """What happened between the end of the counting and the day of the speech."""
+    """Return a filter for dates in `column` after the cut-off day, up to the day of the speech."""
     return Q(**{f"{column}__gt": scope.cut_off, f"{column}__lte": scope.speech_day})
 
 
 def still_open(code: str, ended: str, scope: ReportScope) -> Rows:
-    """The rows of a figure whose column `ended` has got no day by the day of the speech."""
+    """Return a figure's rows, except those that `ended` between the cut-off and the speech."""
     return counted(code, scope).exclude(after_cut_off(ended, scope))
 
 
@@ -81,7 +81,11 @@ def lately_finished_projects(scope: ReportScope) -> Rows:
 
 
 def unfinished_projects(scope: ReportScope) -> Rows:
-    """An empty date means "unfinished" only beside a progress, or where others have a date."""
+    """Return the voted livelihood projects that are unfinished on the day of the speech.
+
+    A missing completion date counts only if progress or a carry-over is recorded, or another
+    project is complete.
+    """
     done = counted("livelihood.completed", scope)
     rest = still_open("livelihood.chosen", "completed_on", scope).exclude(pk__in=done.values("pk"))
     rest = rest.exclude(completed_on=None, progress__gte=100).exclude(
@@ -99,7 +103,10 @@ def changed_projects(scope: ReportScope) -> Rows:
 
 
 def awaiting_feedback(scope: ReportScope) -> Rows:
-    """Nothing where the office never notes feedback: unknown is not "none"."""
+    """Return the special reports whose review opinions have had no feedback yet.
+
+    Return none if the office never records feedback, since unknown does not mean "none".
+    """
     done = counted("special_reports.followed_up", scope)
     rest = still_open("special_reports.heard", "followed_up_on", scope).filter(opinions__gt=0)
     return rest.exclude(pk__in=done.values("pk")) if done.exists() else rest.none()
@@ -116,7 +123,7 @@ def missed_plan_items(scope: ReportScope) -> Rows:
 
 
 def _may_have_been_held(item: PlanItem) -> bool:
-    """Whether its register has a row about that time; nobody need have ticked the item off."""
+    """Whether a record near a plan item's due date suggests it was done but not marked as done."""
     slug = match_register(item.content)
     return bool(slug and candidate_rows(item, [BY_SLUG[slug]]))
 
@@ -141,7 +148,10 @@ def coming_plan_items(scope: ReportScope) -> Rows:
 
 
 def unreached_villages(scope: ReportScope) -> Rows:
-    """As on the dossiers' page; nothing unless visits are kept, each with its village."""
+    """Return the villages that no deputy activity or visit reached, as on the dossiers' page.
+
+    Return none unless visits are recorded, each with its village.
+    """
     visits = confirmed("visits", scope)
     if scope.town is None or not visits.exists() or visits.filter(village=None).exists():
         return Village.objects.none()
@@ -152,7 +162,7 @@ def unreached_villages(scope: ReportScope) -> Rows:
 
 
 def villages_without_home(scope: ReportScope) -> Rows:
-    """Nothing unless the homes are kept, each village's with its village."""
+    """Return the villages with no deputies' home; none unless the homes name their villages."""
     homes = counted("homes.built", scope).exclude(level="township").exclude(level="industry")
     if not homes.exists() or homes.filter(village=None).exists():
         return Village.objects.none()
@@ -165,7 +175,7 @@ def villages_without_home(scope: ReportScope) -> Rows:
 
 
 def on_inspected_field(code: str, day: str, scope: ReportScope) -> Rows:
-    """The rows of a figure in the field of the paper's inspection, up to the day of it."""
+    """Return a figure's rows in the same policy area as the paper's inspection, up to its date."""
     inspections = confirmed("inspections", scope).filter(pk=scope.row or 0)
     found = inspections.values_list("event__title", "event__held_on").first()
     rows = counted(code, scope)
@@ -225,7 +235,7 @@ def following_session(session: Any, scope: ReportScope) -> str:
 
 
 def _is_later_session_in_news(last: tuple[int, int], scope: ReportScope) -> bool:
-    """A news item that is not recorded yet may tell of a session after the `last` recorded one."""
+    """Whether an unrecorded news item names a session after `last` (term, session number)."""
     items = RecordNote.objects.filter(township__in=scope.towns, book=UNSORTED_NEWS)
     texts = items.filter(material__contains="届").values_list("material", flat=True)
     named = (session_numbers(sentence) for text in texts for sentence in SENTENCE.findall(text))
@@ -233,7 +243,7 @@ def _is_later_session_in_news(last: tuple[int, int], scope: ReportScope) -> bool
 
 
 def opens_term(title: str) -> str:
-    """Return the name of a session if it is the first of its term; else nothing."""
+    """Return `title` if it names the first session of a term of office, else ""."""
     return title if session_numbers(title)[1] == 1 else ""
 
 
@@ -259,7 +269,7 @@ def chair_in_office(scope: ReportScope) -> Rows:
 
 
 def budget(scope: ReportScope) -> Rows:
-    """The line that stands for the year's spending: the stated total, or else the first."""
+    """Return the budget line with the year's total spending, or else the first spending line."""
     lines = confirmed("fiscal-lines", scope).filter(year=scope.year, side=Side.SPENDING)
     totals = [line.pk for line in lines if line.is_total]
     return _first(lines.filter(pk__in=totals) if totals else lines)
@@ -295,13 +305,16 @@ def notes(scope: ReportScope) -> Rows:
 
 
 def news_stories(scope: ReportScope) -> Rows:
-    """The bulletins that tell a story without an event."""
+    """Return the bulletins that report no event and were filed as examples under a subject."""
     stories = RecordNote.objects.filter(township__in=scope.towns, book="bulletins").exclude(part="")
     return confirmed("bulletins", scope).filter(pk__in=stories.values("row"))
 
 
 def statements(scope: ReportScope) -> Rows:
-    """What was stated for the period. The yearly answers also hold for a part of it or a term."""
+    """Return the facts that the clerk typed in for the scope's period or deputy.
+
+    Replies to the yearly questions also apply to a part of the year or a term of office.
+    """
     stated = StatedFact.objects.filter(township=scope.town, year=scope.year, first=None)
     if scope.register_slug:
         own = stated.filter(code__startswith=scope.deputy_prefix)

@@ -29,7 +29,7 @@ _kept: LruCache[_Recent] = LruCache(MAX_KEPT)
 
 
 def recent_facts(scope: ReportScope) -> ReportFacts:
-    """Return the facts of a scope, loaded again only if something but a paper has changed."""
+    """Return a scope's cached `ReportFacts`, reloaded if any data other than papers has changed."""
     log = versions([scope.town.pk] if scope.town else None)
     if log is None:
         return ReportFacts(scope)

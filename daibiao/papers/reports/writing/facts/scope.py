@@ -38,7 +38,10 @@ MAX_CUT_OFF_SHIFT = timedelta(days=31)
 
 @dataclass(frozen=True)
 class ReportScope:
-    """`register_slug` and `row` narrow it to one event, group or home, or to a DEPUTY's person."""
+    """The place and period that a paper covers, and optionally the one record it is about.
+
+    `register_slug` and `row` name an event, group or home, or with DEPUTY a person.
+    """
 
     place: Township | County
     period: Period
@@ -52,7 +55,7 @@ class ReportScope:
 
     @classmethod
     def of_edition(cls, edition: Edition) -> ReportScope:
-        """The scope of a signed text, which work finished on a later day does not contradict."""
+        """Return a signed edition's scope, which ignores work finished after the signing day."""
         signed_on = timezone.localdate(edition.signed_at)
         return replace(cls.of_report(edition.report), signed_on=signed_on)
 
@@ -124,11 +127,11 @@ class ReportScope:
 
     @cached_property
     def speech_day(self) -> date:
-        """The day on which it is judged what is unfinished; totals end on `cut_off`.
+        """The day on which the paper is read out, used to judge which work is still unfinished.
 
-        It is the day that the clerk stated, or else that of the session, or else the latest day on
-        which that session can be. A half-year's paper is judged on its cut-off day, and a signed
-        one no later than it was signed.
+        Totals end on `cut_off` instead. It is the day that the clerk stated, or else that of the
+        session, or else the latest day on which that session can be. For a half-year's paper it is
+        the cut-off day, and for a signed one no later than the signing.
         """
         return min(self._find_reading_day(), self.signed_on or date.max)
 
@@ -155,7 +158,7 @@ class ReportScope:
 
     @cached_property
     def moved_follow_ups(self) -> list[FollowUp]:
-        """Those of the period that have taken a step since the cut-off day, as on `speech_day`."""
+        """The period's follow-ups that changed after the cut-off day, as of `speech_day`."""
         steps = FollowUpStep.objects.filter(
             follow_up__township__in=self.towns,
             taken_on__gt=self.cut_off,
@@ -166,7 +169,7 @@ class ReportScope:
         return [history_of(item, self.speech_day).item for item in rows if item.pk in then]
 
     def handed_over(self, source: tuple[str, int]) -> list[History]:
-        """Return the follow-ups of a source that were handed over in the period."""
+        """Return the follow-ups of a record (register slug, key) handed over in the period."""
         return [one for one in self.follow_ups.get(source, ()) if one.item.handed_over_on]
 
     @cached_property
@@ -196,16 +199,19 @@ class ReportScope:
 
     @property
     def takes_statements(self) -> bool:
-        """Stated facts are of a town's year or half-year; they cannot be split or added up."""
+        """Whether totals typed by the clerk apply: only to a whole town's year or half-year.
+
+        They cannot be split or added up.
+        """
         return (
             self.town is not None and not self.register_slug and (self.is_year or self.is_half_year)
         )
 
     def takes_total(self, stated_on: date) -> bool:
-        """Whether the total of the year or half-year, as stated on that day, is this period's.
+        """Whether a year's or half-year's total, typed on `stated_on`, is valid for this period.
 
-        The first nine months do not take what was stated in December. A period that begins on
-        another day, such as that between two sessions, stands for its year.
+        A total typed in December is not valid for the first nine months. A period that begins on
+        another day, such as that between two sessions, counts as its year.
         """
         whole = self._period_of_statements
         if self.period.first != whole.first:
@@ -224,23 +230,23 @@ class ReportScope:
 
     @property
     def deputy_prefix(self) -> str:
-        """How the codes of the answers of a deputy's report begin."""
+        """The prefix of the codes of the facts typed in for this deputy's report: `deputy.12.`."""
         return f"deputy.{(self.row or 0) - self.key_origin}."
 
     @property
     def choice_code(self) -> str:
-        """The code of the stated fact that says that the clerk has chosen the paper's cases."""
+        """The code of the `StatedFact` that records the clerk's choice of examples to cite."""
         return f"{self.deputy_prefix}cases" if self.register_slug == DEPUTY else "speech.cases"
 
     def sentence_code(self, case_key: str) -> str:
-        """Return the code of the stated fact that holds a case in the deputy's own sentence."""
+        """Return the code of the `StatedFact` with the deputy's own sentence on one example."""
         return f"{self.choice_code}.{case_key}"
 
     @property
     def key_origin(self) -> int:
-        """The number from which citations count record keys.
+        """The offset subtracted from record ids in citations: the town's id, or 0 for a county.
 
-        When a town joins a county's database, all its keys, and its own, move by one amount. Keys
-        counted from the town's stay valid, also inside sealed editions.
+        When a town joins a county's database, all its ids, and its own, shift by one amount, so ids
+        relative to the town's stay valid, also inside sealed editions.
         """
         return self.town.pk if self.town else 0

@@ -36,9 +36,9 @@ def rank_by_story(
     chosen: Sequence[CitableRecord],
     problems: Sequence[str],
 ) -> Iterator[CitableRecord]:
-    """Yield the records as `most_varied` does, but those with fuller stories first.
+    """Yield the records with the fullest problem and result text first, then the most varied.
 
-    One that tells the same story as an earlier one, or one of the `problems`, is left out.
+    A record is skipped if its problem resembles an earlier record's or one of `problems`.
     """
     fullness = {record: _fullness(record, facts) for record in records}
     earlier, quoted = [*chosen], [*problems, *(facts.story(r)["problem"] for r in chosen)]
@@ -52,9 +52,10 @@ def rank_by_story(
 
 
 def _fullness(record: CitableRecord, facts: ReportFacts) -> int:
-    """Weigh what can be quoted: a problem says more than a result, and confirmed words most.
+    """Score from 0 to 5 how much can be quoted from a record.
 
-    A source whose follow-ups were handed over has more to tell than any story.
+    Handed-over follow-ups score highest, then a problem with its result (more if confirmed), then a
+    problem alone, then a result alone.
     """
     if facts.has_follow_ups(record):
         return 5
@@ -72,7 +73,10 @@ def _fullness(record: CitableRecord, facts: ReportFacts) -> int:
 
 
 def _likeness(first: CitableRecord, second: CitableRecord, facts: ReportFacts) -> int:
-    """The kind's first detail weighs most; in a county's paper the town weighs more still."""
+    """Score how similar two records are in the details that should vary between examples.
+
+    The first such detail weighs most; in a county's paper the town weighs more still.
+    """
     kind = KINDS[first.kind]
     by_town = ("town",) if facts.scope.town is None and "town" in kind.details else ()
     return sum(
@@ -83,13 +87,13 @@ def _likeness(first: CitableRecord, second: CitableRecord, facts: ReportFacts) -
 
 
 def _is_alike(first: str, second: str) -> bool:
-    """The same work in another village is alike."""
+    """Whether two texts are similar, ignoring village names; short texts must be equal."""
     if min(len(first), len(second)) < MIN_FUZZY_LENGTH:
         return first == second
     return fuzz.ratio(_VILLAGE.sub("", first), _VILLAGE.sub("", second)) >= MIN_ALIKE_RATIO
 
 
 def day_of(record: CitableRecord) -> date:
-    """Return the day by which cases are ordered; undated ones come last."""
+    """Return the date by which a record is sorted among examples; `date.max` if it has none."""
     detail = KINDS[record.kind].details.get("month")
     return (value_at(record.row, detail.path) if detail else None) or date.max

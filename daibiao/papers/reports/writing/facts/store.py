@@ -75,7 +75,7 @@ FIRST_MONTHS = timedelta(days=120)
 
 @dataclass(frozen=True)
 class CitableRecord:
-    """A row as a member of a kind."""
+    """A database row with the name of the `RecordKind` under which a paper cites it."""
 
     kind: str
     row: Any
@@ -90,7 +90,7 @@ class CitableRecord:
 
 
 def valid_citation(code: str) -> Citation | None:
-    """Return the citation in a chip's code if its kind and detail exist."""
+    """Parse a linked value's code as a `Citation`; None unless its record kind and detail exist."""
     citation = Citation.parse(code)
     if citation is None or citation.kind not in KINDS:
         return None
@@ -98,31 +98,34 @@ def valid_citation(code: str) -> Citation | None:
 
 
 def detail_of(code: str) -> RecordDetail | None:
-    """Return the detail that a chip quotes; None for a figure or a count of records."""
+    """Return the record detail that a linked value's code cites; None for a figure or a count."""
     citation = valid_citation(code)
     return KINDS[citation.kind].details.get(citation.detail) if citation else None
 
 
 def names_person(code: str) -> bool:
-    """Whether a chip quotes somebody's name, who need not be in the roster."""
+    """Whether a linked value's code cites a person's name, in the roster or not."""
     detail = detail_of(code)
     return detail is not None and detail.is_person
 
 
 def is_prose(code: str) -> bool:
-    """Whether a chip quotes somebody's wording, and not a number, date or name."""
+    """Whether a linked value's code cites free text rather than a number, date or name."""
     detail = detail_of(code)
     return detail is not None and detail.is_prose
 
 
 def quoting_of(code: str) -> QuotingKind:
-    """Return what kind of words a chip has; a figure or a count of records is a value."""
+    """Return the privacy class of the text that a code cites; VALUE for a figure or a count."""
     detail = detail_of(code)
     return detail.quoting if detail else QuotingKind.VALUE
 
 
 class ReportFacts:
-    """It does not notice later changes to the registers; `recent_facts` gives a current one."""
+    """Loads and caches the figures and records from which one paper is written.
+
+    It does not notice later changes to the registers; `recent_facts` gives a current one.
+    """
 
     def __init__(self, scope: ReportScope, *, only_confirmed: bool = False) -> None:
         self.only_confirmed = only_confirmed
@@ -143,7 +146,7 @@ class ReportFacts:
         self._open: dict[tuple[str, ...], set[tuple[str, ...]]] = {}
 
     def without_records(self) -> ReportFacts:
-        """Return facts that have the same people, notes and statements, and nothing else yet."""
+        """Return a copy that shares the loaded names, notes and typed facts, but no other cache."""
         facts = ReportFacts(self.scope, only_confirmed=self.only_confirmed)
         facts.residents, facts.public_names = self.residents, self.public_names
         facts.confidential, facts.notes, facts.stated = self.confidential, self.notes, self.stated
@@ -151,7 +154,7 @@ class ReportFacts:
 
     @cached_property
     def typed(self) -> TypedFacts:
-        """The numbers that were typed into papers of this period. An outsider gets none."""
+        """The numbers typed into blanks of this period's papers; empty with `only_confirmed`."""
         return {} if self.only_confirmed else typed_facts(self.scope, stated_rows(self.scope))
 
     @cached_property
@@ -160,7 +163,7 @@ class ReportFacts:
 
     @cached_property
     def outsider(self) -> Reader:
-        """Whoever reads a text that has left the office."""
+        """The access rights of a person outside the office who reads the paper."""
         return Reader(OUTSIDER, [*self.scope.towns.values_list("pk", flat=True)])
 
     @cached_property
@@ -193,7 +196,7 @@ class ReportFacts:
 
     @cached_property
     def items_on_deputy(self) -> list[RecordNote]:
-        """The notes whose news item names the paper's deputy, whether or not a roll has them."""
+        """The notes whose news text names the paper's deputy, even if no attendance list does."""
         name = self.deputy_name
         return [note for note in self.notes.values() if name and name in note.material]
 
@@ -203,11 +206,11 @@ class ReportFacts:
 
     @cached_property
     def confirmed_totals(self) -> set[str]:
-        """The figures stated for just this period. Any other is only the clerk's statement."""
+        """The codes of the figures whose total the clerk confirmed for exactly this period."""
         return {fact.code for fact in self._known.stated}
 
     def cites_total(self, code: str) -> bool:
-        """Whether a chip quotes the statement of a total, which is refreshed like its figure."""
+        """Whether a code cites a total typed by the clerk, which is refreshed like its figure."""
         citation = valid_citation(code)
         if citation is None or citation.kind != STATED:
             return False
@@ -230,7 +233,7 @@ class ReportFacts:
 
     @cached_property
     def written_up(self) -> WrittenUp:
-        """A paper on one record or one deputy counts only what is its own."""
+        """The registers filled mostly from news items; none for a paper on one subject."""
         scope = self.scope
         if scope.register_slug:
             return WrittenUp()
@@ -252,16 +255,16 @@ class ReportFacts:
         return self._totals[code]
 
     def years_of(self, code: str) -> list[YearOfTotal]:
-        """Return the years of a town's term that a total lacks, or takes as stated."""
+        """Return the years of a term of office for which a total is missing or was typed in."""
         term, town = self._known.term, self.scope.town
         return term.years_of(town.pk, require_figure(code)) if term and town else []
 
     def is_floor(self, code: str) -> bool:
-        """Whether more was done than is recorded, and the clerk has not said the total."""
+        """Whether a figure is only a lower bound: partly recorded, with no total confirmed."""
         return self.assessed(code).has_gap(Cause.PARTLY_RECORDED)
 
     def is_news(self, record: CitableRecord) -> bool:
-        """Whether a town's report tells the event by its topic or passage, not by its title."""
+        """Whether a town's report words an event from its news item or note, not from its title."""
         event = getattr(record.row, "event", None)
         if event is None or self.scope.town is None or self.scope.register_slug:
             return False
@@ -270,12 +273,15 @@ class ReportFacts:
         )
 
     def cite_note(self, record: CitableRecord, detail: str) -> Chip | None:
-        """Return a detail of the note on a record."""
+        """Return a linked quote of one detail of the clerk's note on a record, or None."""
         note = self.notes.get(record.address)
         return self.cite(CitableRecord(NOTE, note), detail) if note else None
 
     def passage_of(self, record: CitableRecord) -> Chip | None:
-        """A passage names no year, so a review of several years cannot use it."""
+        """Return a linked quote of the ready-made passage in a record's note, or None.
+
+        A passage names no year, so a review of several years gets None.
+        """
         note = self.notes.get(record.address)
         if note is None or not note.passage or self.scope.is_several_years:
             return None
@@ -296,7 +302,7 @@ class ReportFacts:
 
     @cached_property
     def public_names(self) -> dict[str, str]:
-        """The names of deputies, villages and units, each with what it names."""
+        """Map each deputy's, village's and unit's name to "person", "village" or "unit"."""
         named = self.residents.people
         return (
             dict.fromkeys(sorted(named.units), "unit")
@@ -311,12 +317,12 @@ class ReportFacts:
 
     @cached_property
     def has_chosen_cases(self) -> bool:
-        """Whether the clerk has said which matters this paper tells."""
+        """Whether the clerk has chosen which records this paper cites as examples."""
         return self.scope.choice_code in self.stated
 
     @cached_property
     def is_thin(self) -> bool:
-        """Whether the period has so few cases that a paper has room for all of them."""
+        """Whether the period has so few citable examples that a paper has room for all of them."""
         if self.scope.town is None or self.scope.register_slug:
             return False
         kinds = ("inspection", "activity", "solved_suggestion", "closed_opinion")
@@ -333,7 +339,7 @@ class ReportFacts:
         return self.stated[code].value if code in self.stated else ""
 
     def is_comparable(self, code: str) -> bool:
-        """Whether last year's figure is whole: its register was already kept in that spring."""
+        """Whether last year's value is complete enough to compare: it has records from spring."""
         if not self.has_last_year or code in self.stated:
             return False
         first = self.scope.period.a_year_earlier.first
@@ -358,10 +364,10 @@ class ReportFacts:
         return Decimal(value) if isinstance(value, int | Decimal) else None
 
     def number(self, code: str) -> Decimal | None:
-        """Return a figure as stated or else as counted; None where it is not known.
+        """Return a figure's total as typed by the clerk, or else as counted; None if unknown.
 
-        A town's paper sets no count beside a stated total of the same register, and tells no
-        total that only news items give; a county's tells that as a lower bound.
+        It is also None if another total of the same register was typed in, and in a town's paper if
+        only news items give the count; a county's paper uses that as a lower bound.
         """
         if code in self.stated:
             return Decimal(self.stated[code].value)
@@ -375,7 +381,7 @@ class ReportFacts:
         return Decimal(value) if isinstance(value, int | Decimal) else None
 
     def rows(self, name: str) -> Rows:
-        """Return all rows of a kind within the scope, the weightiest first."""
+        """Return the scope's rows of the `RecordKind` with this name, the most important first."""
         if name not in self._rows:
             self._rows[name] = self._query(name)
         return self._rows[name].all()
@@ -404,7 +410,7 @@ class ReportFacts:
         return rows.prefetch_related(*kind.prefetched).order_by(*order, "pk")
 
     def candidates(self, name: str) -> list[CitableRecord]:
-        """Return the weightiest records of a kind, and all that the clerk has a note on."""
+        """Return the most important records of a `RecordKind`, plus all with a clerk's note."""
         if name not in self._candidates:
             is_read = KINDS[name].is_achievement and self.scope.town is not None
             records = self.first_records(name, MAX_MATTERS_READ if is_read else MAX_CANDIDATES)
@@ -416,7 +422,7 @@ class ReportFacts:
         return self._candidates[name]
 
     def first_records(self, name: str, limit: int) -> list[CitableRecord]:
-        """Return so many of the weightiest records of a kind, and all that have a note."""
+        """Return the `limit` most important records of a `RecordKind`, plus all with a note."""
         return [CitableRecord(name, row) for row in dict.fromkeys(self.first_rows(name, limit))]
 
     def first_rows(self, name: str, limit: int) -> Rows:
@@ -432,18 +438,18 @@ class ReportFacts:
         return found if found < MAX_CANDIDATES else self.rows(name).count()
 
     def is_starred(self, record: CitableRecord) -> bool:
-        """Whether the paper must tell the record. A deputy's own choice replaces the stars."""
+        """Whether the record is marked for the report; a deputy's own choice overrides marks."""
         if self.scope.register_slug == DEPUTY and self.has_chosen_cases:
             return self.case_key(record) in self.answer(self.scope.choice_code).split()
         note = self.notes.get(record.address)
         return note is not None and note.is_starred
 
     def has_follow_ups(self, record: CitableRecord) -> bool:
-        """Whether the record is the source of something that was handed over in the period."""
+        """Whether the record has follow-up tasks that were handed over in the period."""
         return "handed" in KINDS[record.kind].details and bool(self.words(record, "handed"))
 
     def case_key(self, record: CitableRecord) -> str:
-        """Return a name for the record that stays the same when its town joins a county."""
+        """Return a key such as `opinions:12` that stays the same when the town joins a county."""
         slug, key = record.address
         return f"{slug}:{key - self.scope.key_origin}"
 
@@ -453,7 +459,7 @@ class ReportFacts:
         return self._done[record]
 
     def may_tell(self, record: CitableRecord) -> bool:
-        """Whether the program may take the record as a case by itself."""
+        """Whether a generated draft may cite the record as an example."""
         if self.is_starred(record):
             return True
         if self._is_open_again(record):
@@ -468,7 +474,7 @@ class ReportFacts:
         return record.address in self.notes and bool(self.story(record).confirmed["result"])
 
     def identity(self, record: CitableRecord) -> tuple[str, ...]:
-        """Return the words that records of one matter share; nothing if they are not known."""
+        """Return the texts by which duplicate records of one matter match; () if unknown."""
         words = tuple(self.words(record, detail) for detail in KINDS[record.kind].identity)
         if not (words and words[0]):
             return ()
@@ -483,7 +489,7 @@ class ReportFacts:
         return bool(self._open[kinds]) and self.identity(record) in self._open[kinds]
 
     def field_of(self, record: CitableRecord) -> str:
-        """Return the field (roads, water) that a record has, or else that its title names."""
+        """Return a record's policy area (roads, water), stored or guessed from its title, or ""."""
         kind = KINDS[record.kind]
         if not kind.field_detail:
             return ""
@@ -495,7 +501,7 @@ class ReportFacts:
         return self._fields[title]
 
     def story(self, record: CitableRecord) -> Story:
-        """Return what a paper may tell of a record: confirmed words, and some short cells."""
+        """Return the parts of a record's problem, action and result that a paper may quote."""
         if record not in self._stories:
             row = None if record.kind == NOTE else record.row
             story = story_of(row, self.notes.get(record.address), self.scope.cut_off)
@@ -503,12 +509,12 @@ class ReportFacts:
         return self._stories[record]
 
     def sources(self, record: CitableRecord) -> list[StorySource]:
-        """Return the record's own texts from which a case may be taken."""
+        """Return the record's non-confidential texts from which an example may be worded."""
         sources = sources_of(record.row, self.scope.cut_off)
         return [source for source in sources if not self.is_confidential(record, source.text)]
 
     def offered_story(self, record: CitableRecord) -> Story:
-        """Return the story with all that may be proposed for it, confirmed or not."""
+        """Return a record's non-confidential problem, action and result, confirmed or not."""
         story = story_of(record.row, self.notes.get(record.address), self.scope.cut_off)
         return self._without_confidential(record, story)
 
@@ -517,7 +523,11 @@ class ReportFacts:
         return story.without(copied)
 
     def in_own_voice(self, record: CitableRecord, story: Story) -> Story:
-        """A matter's whole sentence is its case, and a deputy (我) has another than the office."""
+        """Return `story` with the ready-made sentence that suits the paper's author.
+
+        A deputy's report uses the deputy's own sentence (我) on a matter instead of the office's. A
+        note cited by itself gets none.
+        """
         if record.address[0] not in MATTERS:
             return story
         if record.kind == NOTE:
@@ -527,7 +537,7 @@ class ReportFacts:
         return story
 
     def tellable(self, record: CitableRecord, story: Story) -> Story:
-        """Return a story without the parts that no paper may tell as they are."""
+        """Return `story` without its confidential, doubtful or unsafe unconfirmed parts."""
         story = self._without_confidential(record, story)
         if is_result_in_doubt(record.row, self.scope.cut_off):
             story = story.without({"result", WHOLE})
@@ -544,7 +554,7 @@ class ReportFacts:
         return story.without([part for part, text in unseen.items() if speaks_in_person(text)])
 
     def _takes_unseen_words(self, record: CitableRecord) -> bool:
-        """A county's paper gets only what its towns have confirmed."""
+        """Whether the paper may quote the record's unconfirmed text; never in a county's paper."""
         if self.only_confirmed or self.scope.town is None:
             return False
         if record.address[0] in RESTRICTED_STORIES:
@@ -554,12 +564,12 @@ class ReportFacts:
         return not self.has_chosen_cases and self.is_shown_done(record)
 
     def assume_story(self, record: CitableRecord, story: Story) -> None:
-        """Let the record be told with this story, to show a sentence before it is saved."""
+        """Override a record's `Story` in memory, to preview a sentence before it is saved."""
         self._stories[record] = story
         self._words = {key: words for key, words in self._words.items() if key[0] != record}
 
     def unconfirmed_parts(self, chips: Iterable[Chip]) -> list[tuple[CitableRecord, str]]:
-        """Return the records and parts of the stories that the chips quote unconfirmed."""
+        """Return (record, part) for each unconfirmed problem, action or result quoted."""
         citations = filter(None, (valid_citation(chip.code) for chip in chips))
         return [
             (record, part)
@@ -571,9 +581,9 @@ class ReportFacts:
         ]
 
     def unread_pieces(self, chips: Iterable[Chip]) -> list[tuple[CitableRecord, str]]:
-        """Return the records and details whose running text the chips quote, and nobody has read.
+        """Return (record, detail) for each quoted free text that nobody has reviewed.
 
-        A story has its own verdicts (`unconfirmed_parts`).
+        Problems, actions and results are tracked separately (`unconfirmed_parts`).
         """
         citations = filter(None, (valid_citation(chip.code) for chip in chips))
         return [
@@ -593,7 +603,7 @@ class ReportFacts:
         return not is_read(self.notes.get(record.address), name, words)
 
     def unseen_codes(self, chips: Iterable[Chip]) -> frozenset[str]:
-        """Return the codes of those chips that quote words which nobody has confirmed."""
+        """Return the codes of the linked values that quote text which nobody has confirmed."""
         quoting = [chip for chip in chips if is_prose(chip.code)]
         self.load_cited([*filter(None, (valid_citation(chip.code) for chip in quoting))])
         return frozenset(
@@ -631,7 +641,7 @@ class ReportFacts:
         return Chip(Citation(record.kind, detail, self.key(record)).code, words) if words else None
 
     def cited_records(self, citation: Citation) -> list[CitableRecord]:
-        """Return the records behind a citation; none if the record has left its kind."""
+        """Return the records that a citation refers to; [] if its `RecordKind` lost the record."""
         kind = citation.kind
         if citation.key is None:
             return [CitableRecord(kind, row) for row in self.rows(kind)]
@@ -640,7 +650,7 @@ class ReportFacts:
         return [record] if record else []
 
     def cited_addresses(self, chips: Iterable[Chip]) -> set[tuple[str, int]]:
-        """Return the addresses of the single records that the chips quote."""
+        """Return (register slug, key) for each single record that the linked values quote."""
         citations = [c for chip in chips if (c := valid_citation(chip.code)) and c.key is not None]
         self.load_cited(citations)
         return {record.address for c in citations for record in self.cited_records(c)}
@@ -651,7 +661,7 @@ class ReportFacts:
             self._load(kind, {c.key for c in citations if c.kind == kind and c.key is not None})
 
     def remember(self, records: Iterable[CitableRecord]) -> None:
-        """Let citations find these records without a query."""
+        """Cache these records, so that citations of them need no query."""
         self._cited |= {(record.kind, self.key(record)): record for record in records}
 
     def _load(self, kind: str, keys: set[int]) -> None:
@@ -667,7 +677,7 @@ class ReportFacts:
                 self._cited[kind, key] = row and CitableRecord(kind, row)
 
     def current_words(self, codes: Iterable[str]) -> dict[str, str]:
-        """Return what each citation among the codes says now; unbacked ones are left out."""
+        """Map each citation code to its current text, omitting those that no longer have any."""
         citations = [*filter(None, map(valid_citation, dict.fromkeys(codes)))]
         self.load_cited(citations)
         return {c.code: words for c in citations if (words := self._current(c))}

@@ -33,9 +33,10 @@ NAME_KINDS = {SubjectKind.DEPUTY: "person", SubjectKind.GROUP: "group", SubjectK
 def town_setting(
     scope: ReportScope, names: Names, text: str, *, is_past: bool = False
 ) -> TownSetting:
-    """Return the setting for a text. The sessions are read only if it may name one.
+    """Load the names, sessions and period needed to interpret the numbers of a text.
 
-    One that `is_past` is an earlier year's paper, whose own year stands for the scope's.
+    The sessions are loaded only if the text may name one. With `is_past` the text is an earlier
+    year's paper, whose own year is read as the scope's year.
     """
     setting = TownSetting(
         names=names, period=scope.period, frame=_frame(scope, text, is_past=is_past)
@@ -59,7 +60,7 @@ def town_setting(
 
 
 def _remembered_for(town: Township, subject: Subject | None) -> RememberedFigures:
-    """Return the figures that were chosen for phrases, each as one of this paper's subject."""
+    """Return the figures chosen earlier for each phrase, limited to the paper's subject."""
     return {
         phrase: {
             narrowed: source
@@ -82,7 +83,7 @@ def _frame(scope: ReportScope, text: str, *, is_past: bool) -> CountedYears:
 
 
 def frame_of(scope: ReportScope) -> CountedYears:
-    """Return the frame of a paper that is counted for this scope, whatever its text says."""
+    """Return the years and months that a scope covers, regardless of what the paper's text says."""
     first = scope.period.first
     return CountedYears(
         year=scope.year,

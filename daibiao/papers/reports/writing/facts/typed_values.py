@@ -24,9 +24,10 @@ TypedFacts = dict[str, tuple[Fact, str]]
 
 
 def keep_typed_values(report: Report, text: str, by: Author, new: Collection[str] = ()) -> None:
-    """Store the numbers of the `new` phrases, and update those that were typed into it before.
+    """Save the numbers typed into a report's blanks as stated facts, keyed by their phrase.
 
-    The report's own entry in the log covers these writes.
+    The `new` phrases are added; those saved earlier are updated or deleted to match `text`. The
+    report's own entry in the log covers these writes.
     """
     if report.township_id is None:
         return
@@ -52,7 +53,7 @@ def keep_typed_values(report: Report, text: str, by: Author, new: Collection[str
 
 
 def _numbers_by_phrase(text: str) -> dict[str, str]:
-    """Return 硬化道路□公里 → 8.5公里. Words that stand beside two numbers name neither."""
+    """Map each phrase to its number (硬化道路□公里 → 8.5公里), omitting phrases that recur."""
     slots = parse(text).slots
     phrases = phrases_of(text, slots)
     times = Counter(phrases)
@@ -64,7 +65,7 @@ def _numbers_by_phrase(text: str) -> dict[str, str]:
 
 
 def stated_rows(scope: ReportScope) -> list[StatedRow]:
-    """Return all that the scope's towns have stated."""
+    """Return, as tuples, all the facts that clerks of the scope's towns have typed in."""
     rows = StatedFact.objects.filter(township__in=scope.towns, report__deleted_at=None).order_by(
         "pk"
     )
@@ -73,9 +74,9 @@ def stated_rows(scope: ReportScope) -> list[StatedRow]:
 
 
 def typed_facts(scope: ReportScope, rows: Iterable[StatedRow]) -> TypedFacts:
-    """Return by key each exact number that was typed for the period, and its paper's name.
+    """Map the code of each exact number typed for this period to (fact, name of its paper).
 
-    The words stay out of the fact's text: they are the clerk's, and may name somebody.
+    The surrounding phrase stays out of the fact's text: it is the clerk's, and may name somebody.
     """
     facts = {}
     for code, first, last, words, paper, *_ in rows if scope.town and not scope.row else ():

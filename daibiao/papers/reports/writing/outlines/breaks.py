@@ -25,7 +25,10 @@ def with_breaks(paragraphs: Iterable[Paragraph]) -> Draft:
 
 
 def without_breaks(draft: Draft) -> Draft:
-    """Return the draft with its parts joined. One whose beginning was deleted is whole now."""
+    """Return the draft with each automatically split paragraph joined again.
+
+    A continuation whose first part was deleted becomes a paragraph of its own.
+    """
     paragraphs, begun = [], set()
     for run in runs_of(draft):
         whole = joined(draft.paragraphs[run])
@@ -37,7 +40,7 @@ def without_breaks(draft: Draft) -> Draft:
 
 
 def on_whole_paragraphs(draft: Draft, change: Callable[[Draft], Draft]) -> Draft:
-    """Apply `change` to the draft without its breaks; what it leaves alone is broken as before."""
+    """Join split paragraphs, apply `change`, and split again; unchanged ones split as before."""
     before = {}
     for run in runs_of(draft):
         before[joined(draft.paragraphs[run]).pieces] = draft.paragraphs[run]
@@ -52,7 +55,7 @@ def on_whole_paragraphs(draft: Draft, change: Callable[[Draft], Draft]) -> Draft
 
 
 def runs_of(draft: Draft) -> list[slice]:
-    """Return where each paragraph lies with the parts that directly continue it."""
+    """Return a slice of `draft.paragraphs` for each paragraph and its split-off parts."""
     runs: list[slice] = []
     above = None
     for index, paragraph in enumerate(draft.paragraphs):
@@ -66,12 +69,12 @@ def runs_of(draft: Draft) -> list[slice]:
 
 
 def index_of_whole(draft: Draft, index: int) -> int:
-    """Return the index that a paragraph has once the breaks are gone; -1 if there is none."""
+    """Return a paragraph's index after split paragraphs are joined; -1 if out of range."""
     return next((n for n, run in enumerate(runs_of(draft)) if run.start <= index < run.stop), -1)
 
 
 def joined(parts: Sequence[Paragraph]) -> Paragraph:
-    """Return the parts as one paragraph; it is a proposal while any of them is."""
+    """Join the parts into one paragraph, marked as a proposal to review if any part is."""
     whole = replace(parts[0], pieces=merge_text(chain(*(part.pieces for part in parts))))
     if whole.recipe and any(part.recipe and part.recipe.is_proposal for part in parts):
         return replace(whole, recipe=whole.recipe.changed(is_proposal=True))

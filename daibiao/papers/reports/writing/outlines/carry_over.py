@@ -48,10 +48,10 @@ from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 def carry_over(
     earlier: EarlierReport, renewed: Draft, facts: ReportFacts, form: PaperOutline | None
 ) -> Draft:
-    """Return `renewed` with what was written from the records written anew.
+    """Return `renewed` with its generated sentences regenerated from the new period's records.
 
-    `renewed` is `earlier` with new years and numbers. The clerk's own sentences are taken from it;
-    those that quoted a record of the earlier period are marked.
+    `renewed` is `earlier` with new years and numbers. The clerk's own sentences are kept from it;
+    those that quoted a record of the earlier period are marked as last year's.
     """
     broken = Draft(tuple(p for p in earlier.draft.paragraphs if p.kind != "bar"))
     if len(broken.paragraphs) != len(_text_places(renewed)):
@@ -102,7 +102,7 @@ def _joined_like(broken: Draft, renewed: Draft) -> Draft:
 
 
 def _fixed_lines(form: PaperOutline, then: ReportFacts, now: ReportFacts) -> dict[str, Pieces]:
-    """Return the form's titles and headings as they read now, by how they read then."""
+    """Map each fixed title or heading of an outline, as worded `then`, to its wording `now`."""
     patterns = [line.text for line in form.lines if not line.subjects]
     for facts in (then, now):
         facts.count_figures(figures_in(patterns))
@@ -143,7 +143,10 @@ def _carry(
 def _carry_embedded(
     before: Paragraph, recipe: ParagraphRecipe, renewed: Paragraph, facts: ReportFacts
 ) -> Paragraph:
-    """In the office's own text each subject is written where it stood, and no more fully."""
+    """Regenerate the sentences that were inserted into an office's own paragraph.
+
+    Each subject stays in its place, and sentences left out before stay out.
+    """
     present = {slot for slot, _ in slotted_sentences(before)}
     left_out = tuple(
         w for w in recipe.written if w[0] not in present and CASE_SEPARATOR not in w[0]
@@ -169,7 +172,11 @@ def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:
 
 
 def _renewed_sentences(before: Paragraph, renewed: Paragraph) -> Iterator[tuple[str, list[Pieces]]]:
-    """A quoted note may hold several sentences; renewed, they are plain text."""
+    """Yield (slot, its sentences in `renewed`) for each sentence of `before`.
+
+    A quoted note is one sentence in `before` but may be several in `renewed`. Those that cited a
+    record are marked as last year's.
+    """
     remaining = split_sentences(renewed.pieces)
     for slot, sentence in slotted_sentences(before):
         size = len(split_sentences([Paragraph(BODY, sentence).text]))

@@ -43,7 +43,7 @@ def compose_paper(
     length: ParagraphLength = ParagraphLength.USUAL,
     photo: Sequence[Paragraph] = (),
 ) -> Draft:
-    """Return the paper as the records give it. What they know nothing of is left out."""
+    """Generate a whole paper from its outline and the records, omitting subjects with no data."""
     fixed = figures_in(line.text for line in form.lines)
     facts.count_figures(fixed.union(*(subjects()[key].figures for key in form.subjects)))
     form = planned_form(form, facts)
@@ -77,7 +77,10 @@ def with_table(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
 
 
 def paper_recipe(form: PaperOutline, length: int = ParagraphLength.USUAL) -> ParagraphRecipe:
-    """Return what all paragraphs of a planned form share. The county gets the second wordings."""
+    """Return the generation settings that all paragraphs of an outline share.
+
+    A paper for the county starts from each sentence's second wording.
+    """
     is_file_copy = form.reader is Readership.FILE
     return ParagraphRecipe(
         subjects=(),
@@ -137,7 +140,10 @@ def subjects_in(draft: Draft) -> set[str]:
 
 
 def follows_outline(draft: Draft, form: PaperOutline) -> bool:
-    """False for a report that an earlier release began from a form of the same name."""
+    """Whether a draft's opening was generated for this outline's audience.
+
+    It is False for a report that an earlier release began from an outline of the same name.
+    """
     openings = (p.recipe for p in draft.paragraphs if p.recipe and "opening" in p.recipe.subjects)
     return "opening" not in form.subjects or any(r.reader is form.reader for r in openings)
 
@@ -173,10 +179,10 @@ def _with_subjects(
 
 
 def with_year_plan(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
-    """Return the draft with today's choice of highlights and directions.
+    """Return the draft updated to the chosen highlights and next year's priorities.
 
-    One that is no longer chosen goes, unless the clerk has written in it. The other paragraphs
-    take back or give up its matter when they are next written.
+    A paragraph that is no longer chosen is removed, unless the clerk has written in it. The other
+    paragraphs gain or lose its content when they are next regenerated.
     """
     return on_whole_paragraphs(draft, lambda whole: _with_year_plan(whole, form, facts))
 
@@ -197,7 +203,10 @@ def _with_year_plan(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Dra
 
 
 def with_present_highlights(draft: Draft) -> Draft:
-    """Tell each paragraph of a speech or briefing which highlights the paper has now."""
+    """Return the draft with its current highlights stored in each generated paragraph.
+
+    Only paragraphs of a speech or briefing are changed.
+    """
     present = (key for p in draft.paragraphs if p.recipe for key in p.recipe.subjects)
     keys = tuple(filter(highlight_of, present))
     return Draft(

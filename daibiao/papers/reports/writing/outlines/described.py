@@ -29,7 +29,10 @@ _SIZE = lazy_re("[0-9０-９一二两三四五六七八九十百千万]{2,} ?[�
 
 
 def described_form(line: str, register_slug: str = "", requirement: str = "") -> PaperOutline:
-    """Return the form of a paper on the town, or on a record of that register. Raises Refused."""
+    """Return an empty outline for a paper that the clerk describes in one line. Raises Refused.
+
+    The paper is on the town, or on one record of the register `register_slug`.
+    """
     line = " ".join(line.split())
     if not any(map(str.isalnum, line)):
         raise Refused("请用一句话写明要什么文稿，如：在全县人大工作会上的交流发言，1200字。")
@@ -54,7 +57,7 @@ def is_described(form: PaperOutline) -> bool:
 
 
 def working_title(line: str) -> str:
-    """Return the line's first clause, which names the paper until a model has given it a title."""
+    """Return a description's first clause, used as the title until a chat model gives one."""
     clause = _FIRST_CLAUSE.search(line)
     return (clause[0] if clause else line).strip()[:MAX_TITLE_CHARS]
 

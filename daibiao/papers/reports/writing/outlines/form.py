@@ -79,7 +79,7 @@ def figure_rows(*, only_known: bool = False) -> Iterator[str]:
 
 @dataclass(frozen=True)
 class RequiredPart:
-    """What such a report must hold, known by `signs`; `why` says who wants it."""
+    """A section that a report must have, detected by the regex `signs`; `why` says who wants it."""
 
     name: str
     signs: str
@@ -90,10 +90,11 @@ class RequiredPart:
 
 
 class OutlineLine(BaseModel):
-    """One paragraph. `longer`: one step above the paper's length. `closing`: belongs to no heading.
+    """One paragraph of an outline: fixed `text`, or `subjects` to generate sentences on.
 
-    `photo`: the event's photographs follow it. `highlights` (their groups) and `directions` stand
-    for the paragraphs that `year_plan.py` chooses. `is_of_table`: part of the attached table.
+    `longer`: one step above the paper's length. `closing`: belongs to no heading. `photo`: the
+    event's photographs follow it. `highlights` (their groups) and `directions` are placeholders for
+    the paragraphs that `year_plan.py` chooses. `is_of_table`: part of the attached table.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -111,9 +112,10 @@ class OutlineLine(BaseModel):
 
 
 class PaperOutline(BaseModel):
-    """`books` hold the records that it can be about; `span` is the time that it always covers.
+    """A built-in type of paper, with its paragraphs (`lines`) and required sections (`parts`).
 
-    A paper that the clerk describes has that line in `about`, and may have a `requirement`.
+    `books` are the registers whose records it can be about; `span` is the period that it always
+    covers. A paper that the clerk describes has that line in `about`, and may have a `requirement`.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -131,7 +133,7 @@ class PaperOutline(BaseModel):
     requirement: str = ""
 
     def is_for(self, town: Township) -> bool:
-        """Whether an office of that kind writes this paper."""
+        """Whether this paper applies to the town's type of office: a congress or a street's."""
         return self.office in {"", "street" if town.is_street else "congress"}
 
     @property
@@ -169,6 +171,6 @@ def _expand(lines: Lines, sections: Mapping[str, Lines]) -> Iterator[dict[str, A
 def parts_in(
     slug: str, forms: Mapping[str, PaperOutline], text: str
 ) -> list[tuple[RequiredPart, bool]]:
-    """The parts that a report of that form must hold, and whether the text has each."""
+    """Return each required section of the paper type `slug`, with whether the text has it."""
     form = forms.get(slug)
     return [(part, part.is_in(text)) for part in form.parts] if form else []

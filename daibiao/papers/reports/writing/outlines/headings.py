@@ -23,9 +23,9 @@ def heading_words(paragraph: Paragraph) -> str:
 
 
 def kinds_below_parts(kinds: Sequence[str], texts: Sequence[str]) -> list[str]:
-    """Return the lines' kinds, with 一、 and all under it a level down if parts stand above it.
+    """Return the paragraph styles, with numbered headings demoted if unnumbered ones are above.
 
-    A part is a main heading without a number, such as 2025年工作回顾.
+    An unnumbered main heading such as 2025年工作回顾 pushes 一、 and all under it one level down.
     """
     levels = [heading.value for heading in HEADINGS]
     numbered = {
@@ -41,7 +41,7 @@ def kinds_below_parts(kinds: Sequence[str], texts: Sequence[str]) -> list[str]:
 
 
 def kinds_within(draft: Draft, kinds: Sequence[str], texts: Sequence[str]) -> list[str]:
-    """Return the kinds of a passage's lines, at the levels that their numbers have in the draft."""
+    """Return a passage's paragraph styles, with heading levels matched to the draft's numbering."""
     headings = [paragraph for paragraph in draft.paragraphs if paragraph.level]
     is_lowered = any(p.level != 1 and p.text.startswith(FIRST_LABELS["heading1"]) for p in headings)
     if not is_lowered:
@@ -57,7 +57,7 @@ def with_headings_below_parts(draft: Draft) -> Draft:
 
 
 def renumber_headings(paragraphs: Iterable[Paragraph]) -> Draft:
-    """Return the draft with its 一、, （一） and directions counted through; other labels stay."""
+    """Return a draft with 一、, （一） and the 一是 of next year's priorities renumbered."""
     return Draft(tuple(_renumber(paragraphs)))
 
 
@@ -79,7 +79,7 @@ def _renumber(paragraphs: Iterable[Paragraph]) -> Iterator[Paragraph]:
 
 
 def _is_direction(paragraph: Paragraph) -> bool:
-    """Whether it is one of next year's directions as the program numbered them."""
+    """Whether a paragraph is a generated, numbered item of next year's priorities."""
     recipe = paragraph.recipe
     is_ours = recipe and recipe.reader is not Readership.FILE and not recipe.is_embedded
     if recipe and recipe.continues:
@@ -89,7 +89,7 @@ def _is_direction(paragraph: Paragraph) -> bool:
 
 
 def without_paragraph(draft: Draft, index: int) -> Draft:
-    """Return the draft without a paragraph, and without the headings that only it stood under."""
+    """Return the draft without a paragraph, and without any headings that this leaves empty."""
     paragraphs, start = draft.paragraphs, index
     below = next(iter(paragraphs[index + 1 :]), None)
     is_end = below is None or below.kind in {"issuer", "annex"}

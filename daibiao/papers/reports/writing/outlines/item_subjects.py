@@ -27,7 +27,7 @@ _TOPIC = re.compile("(?:紧盯|盯住|聚焦|围绕|关注|助力|助推|紧扣)
 
 @dataclass(frozen=True)
 class HeadingSubjects:
-    """What a heading with these `words` promises (`main`), and what else may stand under it."""
+    """The subjects expected (`main`) and allowed (`others`) under a heading matching `words`."""
 
     words: str
     main: tuple[str, ...]
@@ -69,7 +69,10 @@ class OldSentence:
 
 @dataclass(frozen=True, eq=False)
 class ItemPosition:
-    """An item where it stands: in which paragraph, under which heading and in which part."""
+    """One item (一是…) of last year's report, with its paragraph index, heading and section.
+
+    `is_ahead` marks the outlook, and `is_fault` the section on shortcomings.
+    """
 
     index: int
     item: ParagraphItem
@@ -80,7 +83,7 @@ class ItemPosition:
 
     @cached_property
     def events(self) -> list[Pieces]:
-        """The clauses that tell of last year, by sentence."""
+        """The clauses that describe last year's events, grouped by sentence."""
         return [
             tuple(chain(*(c for c in split_clauses(s.pieces) if _bare(c) not in _bare(s.kept))))
             for s in self.sentences
@@ -93,24 +96,24 @@ class ItemPosition:
 
     @cached_property
     def named(self) -> list[str]:
-        """The subjects that the lead names."""
+        """The keys of the subjects whose keywords occur in the item's opening phrase."""
         return [key for key in _of_time(is_ahead=self.is_ahead) if _mentions(self.lead, key)]
 
     @cached_property
     def areas(self) -> list[HeadingSubjects]:
-        """Those that the lead names, or else the heading above."""
+        """The areas of work that the item's opening phrase names, or else the heading above."""
         return _areas(self.lead) or ([] if self.named else _areas(self.heading))
 
     @cached_property
     def topic(self) -> str:
-        """What a lead such as 紧盯防汛救灾 is about, where that is no subject or area of work."""
+        """The topic of an opening such as 紧盯防汛救灾; "" if it names a known subject or area."""
         match = _TOPIC.match(self.lead.rstrip("。"))
         is_work = self.named or _areas(self.lead) or self.is_ahead
         return match[1] if match and not is_work else ""
 
     @cached_property
     def field(self) -> str:
-        """The subject of the field (roads, industry) that the lead names."""
+        """The subject key of the policy area (roads, industry) that the opening names, or ""."""
         key = f"field_{propose_topic(self.lead)}"
         return key if key in subjects() and not (self.named or self.is_ahead) else ""
 
@@ -122,7 +125,10 @@ class ItemPosition:
 def propose_subjects(
     places: Sequence[ItemPosition], free: Collection[int], taken: Collection[str]
 ) -> dict[ItemPosition, list[str]]:
-    """Give each subject that is not `taken` to one outdated item of the `free` paragraphs."""
+    """Map each outdated item of the `free` paragraphs to the subjects that best replace it.
+
+    Each subject goes to at most one item, and none that is already `taken`.
+    """
     proposed: dict[ItemPosition, list[str]] = {
         p: [] for p in places if p.events and p.index in free
     }
@@ -142,7 +148,7 @@ def propose_subjects(
 
 
 def score(place: ItemPosition, key: str) -> int:
-    """Weigh the subject's keywords and figures in the item, its lead and the heading above."""
+    """Score how well a subject fits an item, by keywords and figures in it and its heading."""
     is_promised = any(key in area.main for area in place.areas)
     is_allowed = is_promised or any(key in area.others for area in place.areas)
     is_named = key in place.named or key == place.field
@@ -175,7 +181,7 @@ def _areas(words: str) -> list[HeadingSubjects]:
 
 
 def _of_time(*, is_ahead: bool) -> list[str]:
-    """The subjects of the outlook, or those of the year's work."""
+    """Return the subject keys for the outlook (`is_ahead`), or else for the year's work."""
     offered = offered_subjects().items()
     return [k for k, s in offered if s.proposal == is_ahead and k not in {OPENING, SHORTCOMINGS}]
 

@@ -26,7 +26,7 @@ _BEFORE_ITEM = re.compile(f"(?<=[；：])(?=[{ONE_TO_TEN}]是)")
 
 @dataclass(frozen=True)
 class ParagraphItem:
-    """A `label` (一是, （一）), the `lead` that names the subject, and the sentences after it.
+    """One numbered item of a paragraph: `label` (一是), opening phrase (`lead`) and sentences.
 
     A paragraph without items is one item, as is the text before its first.
     """
@@ -47,7 +47,10 @@ class ParagraphItem:
 def split_items(
     paragraph: Paragraph, facts: ReportFacts, *, is_fault: bool = False
 ) -> list[ParagraphItem]:
-    """Return the items; a lead loses its mark. A list of shortcomings is one item, without lead."""
+    """Split a paragraph into its items (一是…二是…), removing last-year marks from their leads.
+
+    A paragraph on shortcomings (`is_fault`) is one item without a lead.
+    """
     sentences = split_sentences(paragraph.pieces)
     if is_fault and paragraph.level != 1:
         return [ParagraphItem("", (), tuple(sentences))]
@@ -61,7 +64,7 @@ def split_items(
 
 
 def _split_at_items(sentence: Pieces) -> Iterator[Pieces]:
-    """Items that share a sentence share its mark."""
+    """Split a sentence before each 二是 or 三是, copying its last-year mark to the parts."""
     part: Pieces = ()
     for piece in sentence:
         first, *others = _BEFORE_ITEM.split(piece) if isinstance(piece, str) else [piece]
@@ -97,7 +100,7 @@ def join_items(items: Iterable[ParagraphItem]) -> Pieces:
 
 
 def without_empty_items(before: list[ParagraphItem], after: list[ParagraphItem]) -> Pieces:
-    """Return `after` without the items that have lost all but their lead; the rest close up."""
+    """Return the text of the items `after`, dropping those just emptied and renumbering."""
     numbers = [_number(item.label) for item in after if item.is_numbered]
     kept, gone = [], 0
     for old, item in zip(before, after, strict=True):
@@ -114,7 +117,7 @@ def without_empty_items(before: list[ParagraphItem], after: list[ParagraphItem])
 
 
 def without_emptied_items(old: Paragraph, new: Paragraph, facts: ReportFacts) -> Paragraph:
-    """Return `new` without the office's items of which the records no longer say anything."""
+    """Return `new` without the numbered items that regeneration left with no sentences."""
     if not (new.recipe and new.recipe.is_embedded):
         return new
     before, after = split_items(old, facts), split_items(new, facts)
@@ -134,7 +137,10 @@ def without_emptied_items(old: Paragraph, new: Paragraph, facts: ReportFacts) ->
 
 
 def without_item_paragraph(draft: Draft, index: int, removed: Paragraph) -> Draft:
-    """Remove a paragraph, which read as `removed`. If it was a 二是, the 三是 below moves up."""
+    """Return the draft without a paragraph, renumbering later ones if it began with 二是 etc.
+
+    `removed` is the paragraph as it read before it was emptied.
+    """
     below = len(draft.paragraphs) - index - 1
     draft = without_paragraph(draft, index)
     index = len(draft.paragraphs) - below

@@ -29,7 +29,10 @@ def strip_marks(pieces: Iterable[Piece]) -> Pieces:
 
 
 def with_shortcomings_marked(draft: Draft) -> Draft:
-    """Mark last year's shortcomings: they name no event, and would pass as standing sentences."""
+    """Return the draft with its sentences on shortcomings marked as last year's.
+
+    They name no event, so they would otherwise pass as text that is valid every year.
+    """
     faults = set(fault_paragraphs(draft))
     return Draft(
         tuple(
@@ -50,7 +53,7 @@ def _marked_faults(paragraph: Paragraph) -> Iterator[Piece]:
 
 
 def with_edits_unmarked(draft: Draft, before: Draft) -> Draft:
-    """Take the mark off each sentence whose words the clerk has changed since `before`."""
+    """Return the draft without the last-year mark on sentences edited since `before`."""
     old = {plain_text(s) for p in before.paragraphs for s in split_sentences(p.pieces)}
     marked = [sentence for sentence in old if MARK in sentence]
 

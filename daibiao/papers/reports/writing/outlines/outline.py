@@ -61,11 +61,11 @@ _STOCK_OPENING = f"{OPENING}.guidance"
 
 @dataclass(frozen=True)
 class OutdatedParagraph:
-    """`replacement` is the paragraph with this year's sentences; None where there are none.
+    """A paragraph that still describes last year, with its proposed `replacement` or None.
 
-    `practice` is a named practice of which the clerk must say whether it continued. `unmatched` are
-    the leads of the items that are still last year's beside others that were replaced. A paragraph
-    that `is_written` has had its replacement.
+    `practice` is a named local initiative of which the clerk must say whether it continued.
+    `unmatched` are the opening phrases of the items that are still last year's beside others that
+    were replaced. `is_written` means that the replacement was already applied.
     """
 
     index: int
@@ -77,7 +77,7 @@ class OutdatedParagraph:
 
 
 def outdated_paragraphs(draft: Draft, facts: ReportFacts) -> list[OutdatedParagraph]:
-    """Return the paragraphs that still tell of last year, each with what can replace it."""
+    """Return the paragraphs that still describe last year, each with its replacement."""
     marked = [n for n, p in enumerate(draft.paragraphs) if is_prose(p) and MARKS.search(p.text)]
     if not marked:
         return []
@@ -105,7 +105,7 @@ def outdated_paragraphs(draft: Draft, facts: ReportFacts) -> list[OutdatedParagr
 
 
 def with_current_occasion(draft: Draft, facts: ReportFacts) -> Draft:
-    """Replace last year's lines of session and speaker, where the records know this year's."""
+    """Return the draft with its session and speaker subtitles updated from the records."""
     for index, old in enumerate(draft.paragraphs):
         key = next((key for sign, key in _SUBTITLES.items() if sign in MARKS.sub("", old.text)), "")
         is_ours_alone = sum(sign in old.text for sign in _SUBTITLES) <= 1 and not re.search(
@@ -140,7 +140,10 @@ def _places(draft: Draft, facts: ReportFacts) -> Iterator[ItemPosition]:
 def _read(
     item: ParagraphItem, facts: ReportFacts, *, is_ahead: bool, is_fault: bool
 ) -> Iterator[OldSentence]:
-    """A sentence is outdated if it is marked, or is a short comment on a marked one before it."""
+    """Yield an item's sentences, each with whether it is outdated and the part to keep.
+
+    A sentence is outdated if it has a last-year mark, or briefly comments on one that has.
+    """
     is_old = False
     for sentence in item.sentences:
         text = plain_text(sentence)
@@ -171,7 +174,10 @@ def _shared_out(
 
 
 def _questions(paragraph: Paragraph, facts: ReportFacts) -> tuple[str, tuple[str, ...]]:
-    """Return the practice and the leads of the items that are still marked."""
+    """Return what the clerk must still review: a local initiative's name, and item openings.
+
+    Both come from sentences that are still marked as last year's.
+    """
     items = split_items(paragraph, facts)
     marked = {
         item: [plain_text(s) for s in item.sentences if MARK in plain_text(s)] for item in items
@@ -187,7 +193,11 @@ def _questions(paragraph: Paragraph, facts: ReportFacts) -> tuple[str, tuple[str
 
 @dataclass(frozen=True)
 class _Writer:
-    """`fields` have an item of their own in the report; `said` are the figures that it keeps."""
+    """Builds this year's replacement for an outdated paragraph.
+
+    `fields` are the highlights that have an item of their own in the report; `said` are the figures
+    already stated in the text that is kept.
+    """
 
     facts: ReportFacts
     fields: tuple[str, ...]
@@ -224,7 +234,10 @@ class _Writer:
         )
 
     def _recipe(self, keys: dict[ItemPosition, list[str]]) -> ParagraphRecipe:
-        """Fields come first, so that no wider subject takes their cases."""
+        """Return the generation settings for the subjects chosen for a paragraph's items.
+
+        Highlights come first, so that no broader subject uses up their examples.
+        """
         chosen = sorted(chain(*keys.values()), key=lambda key: not highlight_of(key))
         is_short = len(chosen) > MAX_SUBJECTS_IN_FULL or len(keys) > 1 or OPENING in chosen
         is_short |= any(map(highlight_of, chosen))
@@ -255,7 +268,10 @@ class _Writer:
     def _renewed(
         self, place: ItemPosition, keys: list[str], written: dict[str, list[Pieces]]
     ) -> ParagraphItem:
-        """An event with nothing of this year to take its place is left to the clerk."""
+        """Return the item with last year's events replaced by the newly generated sentences.
+
+        If there are none, the old event stays marked for the clerk to handle.
+        """
         item, fresh = place.item, [sentence for key in keys for sentence in written[key]]
         sentences: list[Pieces] = []
         at = None

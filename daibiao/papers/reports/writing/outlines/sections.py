@@ -20,7 +20,7 @@ _FAULTS_TITLE = lazy_re("存在.{0,4}(?:问题|不足)|主要问题|问题[和�
 
 
 def is_prose(paragraph: Paragraph) -> bool:
-    """Tables, pictures, notes and bare headings are decided on one by one."""
+    """Whether a paragraph is running text, not a table row, picture, note or bare heading."""
     is_run_in = bool(paragraph.level) and "。" in paragraph.text
     return (paragraph.kind == BODY or is_run_in) and not paragraph.pictures
 
@@ -43,7 +43,7 @@ def _section_title(paragraph: Paragraph) -> str:
 
 
 def fault_paragraphs(draft: Draft) -> Iterator[int]:
-    """Yield the paragraphs that list shortcomings, by their opening or their heading."""
+    """Yield the indexes of paragraphs that list shortcomings, by their opening or heading."""
     is_below_title = False
     for index, paragraph in enumerate(draft.paragraphs):
         if title := _section_title(paragraph):

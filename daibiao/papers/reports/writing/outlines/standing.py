@@ -38,7 +38,7 @@ def goal_in(text: str) -> str:
 
 
 def practice_in(text: str) -> str:
-    """Return the name of the first practice of the town's own: 创新开展“板凳议事会”."""
+    """Return the first named local initiative in a text (创新开展“板凳议事会”), or ""."""
     names = (match[1] or match[2] for match in _PRACTICE.finditer(text))
     return next((n for n in names if not _COMMON_NAMES.search(n) and n != goal_in(text)), "")
 
@@ -48,18 +48,18 @@ def is_opening(sentence: Pieces) -> bool:
 
 
 def looks_ahead(sentence: Pieces) -> bool:
-    """Whether it states next year's 总体要求 or introduces the tasks."""
+    """Whether a sentence states next year's 总体要求 or introduces next year's tasks."""
     return bool(_LOOKS_AHEAD.search(plain_text(sentence)))
 
 
 def is_frame(sentence: Pieces) -> bool:
-    """Whether it opens the report, its outlook or a list."""
+    """Whether a sentence is the opening of the report, of its outlook or of a list."""
     introduces = _INTRODUCES.search(MARKS.sub("", plain_text(sentence)))
     return is_opening(sentence) or looks_ahead(sentence) or bool(introduces)
 
 
 def tells_event(clause: Pieces, facts: ReportFacts, *, is_ahead: bool = False) -> bool:
-    """Whether it has a date, a number that was not recounted, a village or a passing campaign."""
+    """Whether a clause is tied to one year: by a date, unlinked number, village or campaign."""
     text = "".join(piece for piece in strip_marks(clause) if isinstance(piece, str))
     return bool(
         re.search(r"\d|【", _RECURRING.sub("", text))
@@ -87,7 +87,7 @@ def as_sentence(clauses: list[Pieces]) -> Pieces:
 
 
 def standing_part(sentence: Pieces, facts: ReportFacts, *, is_ahead: bool = False) -> Pieces:
-    """Return what stays of a sentence about last year, without its mark; it may be nothing."""
+    """Return the clauses of a last-year sentence that hold in any year, unmarked; may be empty."""
     clauses = split_clauses(strip_marks(sentence))
     is_ahead |= looks_ahead(sentence)
     events = {clause for clause in clauses if tells_event(clause, facts, is_ahead=is_ahead)}
@@ -120,7 +120,11 @@ def _parts(clauses: list[Pieces]) -> Iterator[list[Pieces]]:
 def _without_event(
     clauses: list[Pieces], events: set[Pieces], *, is_intention: bool
 ) -> list[Pieces]:
-    """What follows an event is its result; what directly precedes it may only lead up to it."""
+    """Return the clauses that stay valid once last year's `events` are removed.
+
+    Clauses that lead up to an event or give its result go too; a named goal or initiative, or a
+    linked yearly count, stays.
+    """
 
     def stands_alone(clause: Pieces) -> bool:
         text = plain_text(clause)
@@ -148,7 +152,7 @@ def _is_counted(clause: Pieces) -> bool:
 
 
 def _up_to_name(clause: Pieces) -> Pieces:
-    """Of 在南沟村创新开展“板凳议事会”12场, keep the practice alone."""
+    """Cut a clause down to its named initiative: 在南沟村创新开展“板凳议事会”12场 → 创新开展“…”."""
     text = plain_text(clause)
     match = _PRACTICE.search(text)
     return (f"{match[0]}，",) if match and match[1] else ()

@@ -62,7 +62,7 @@ class HighlightCandidate:
 
 
 def planned_form(form: PaperOutline, facts: ReportFacts) -> PaperOutline:
-    """Return the form with a line for each highlight and direction in the place of their lines."""
+    """Return the outline with its placeholders expanded to the chosen highlights and priorities."""
     if not any(line.highlights or line.directions for line in form.lines):
         return form
     highlights, directions = chosen_highlights(facts), chosen_directions(facts, form.reader)
@@ -92,14 +92,20 @@ def is_chosen_yearly(key: str) -> bool:
 
 
 def chosen_highlights(facts: ReportFacts) -> list[str]:
-    """Return the clerk's choice, or else the proposal; the town's own practice is always one."""
+    """Return the subject keys of the year's highlights: the clerk's choice, or else proposed.
+
+    The town's named initiative is always added if it has one.
+    """
     stated = facts.answer(HIGHLIGHTS).split()
     keys = [key for key in stated if key in subjects()] if stated else proposed_highlights(facts)
     return [*keys, *([PRACTICE] if facts.answer("year.practice") else ())]
 
 
 def chosen_directions(facts: ReportFacts, reader: Readership = Readership.HALL) -> list[str]:
-    """Return the clerk's choice, or else the usual ones; the county hears of more plans."""
+    """Return the subject keys of next year's priorities: the clerk's choice, or the defaults.
+
+    For the county, the defaults include further plans that the town has records for.
+    """
     stated = facts.answer(DIRECTIONS).split()
     if not stated:
         stated = [
@@ -118,7 +124,7 @@ def _recorded_plans(facts: ReportFacts) -> Iterator[str]:
 
 
 def proposed_highlights(facts: ReportFacts) -> list[str]:
-    """Return the weightiest candidates; fields of concern do not take all places."""
+    """Return the keys of the best-scoring highlights, with a cap on those for policy areas."""
     worthy = [
         one.key for one in candidates(facts) if one.weight >= MIN_WEIGHT and not one.is_slight
     ]
@@ -127,7 +133,7 @@ def proposed_highlights(facts: ReportFacts) -> list[str]:
 
 
 def candidates(facts: ReportFacts) -> list[HighlightCandidate]:
-    """Return all that anything speaks for, the weightiest first."""
+    """Return each possible highlight that the records support, the best-scoring first."""
     highlights = {key: one.highlight for key, one in subjects().items() if one.highlight}
     facts.count_figures(code for code, *_ in _FINISHED_WORK.values())
     in_fields, stars = _records_by_field(facts)
@@ -151,13 +157,16 @@ def candidates(facts: ReportFacts) -> list[HighlightCandidate]:
 
 
 def _backs_heading(field: str, in_fields: Counter[tuple[str, str]]) -> bool:
-    """A field's heading says that troubles were put right, which inspections do not show."""
+    """Whether a policy area has enough records, with a solved matter, to be a highlight.
+
+    Its heading claims that problems were solved, which inspections alone do not show.
+    """
     records = sum(in_fields[field, kind] for kind in _IN_A_FIELD)
     return records >= MIN_RECORDS_OF_A_FIELD and any(in_fields[field, kind] for kind in _PUT_RIGHT)
 
 
 def _records_by_field(facts: ReportFacts) -> tuple[Counter[tuple[str, str]], Counter[str]]:
-    """Count each field's records by kind, and its starred ones."""
+    """Count citable records by (policy area, kind), and those marked for the report by area."""
     tellable = (r for kind in _IN_A_FIELD for r in facts.candidates(kind) if facts.may_tell(r))
     records = [(facts.field_of(record), record) for record in tellable]
     return (
@@ -174,7 +183,7 @@ def _finished(key: str, facts: ReportFacts) -> Iterator[tuple[int, str]]:
 
 
 def _changes(highlight: HighlightRule, facts: ReportFacts) -> Iterator[tuple[int, str]]:
-    """Work that last year's records do not have, or that grew by much."""
+    """Yield (weight, reason) if a highlight's figure is new or much higher than last year."""
     code = highlight.figure
     if not code or not facts.has_last_year or (facts.number(code) or 0) < MIN_GROWN_COUNT:
         return

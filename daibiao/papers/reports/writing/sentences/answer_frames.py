@@ -20,7 +20,7 @@ class AnswerFrame:
 
 
 def answer_frames(scope: ReportScope, codes: list[str]) -> dict[str, AnswerFrame]:
-    """Return, by the code of its question, the first sentence that quotes each answer."""
+    """Map each yearly question's code to the text before and after its reply in a speech."""
     facts, frames = ReportFacts(scope), {}
     answers = dict(facts.stated)
     for number, code in enumerate(codes, 1):

@@ -19,23 +19,23 @@ _USE = re.compile(r"\{use (\w+)\}")
 
 
 class SentencePattern(BaseModel):
-    """One sentence, in several wordings.
+    """A template for one generated sentence, in several alternative wordings.
 
-    With `each`, it is written for single records of that kind: every starred one, and `cases` many
-    in a short, usual and long paper. `fallback` is used if no wording can be filled. Papers shorter
-    than `from_length` omit it. A `lead` appears only if other sentences follow; a `frame` needs no
-    fact. A case that the clerk has put into a sentence of her own is told as `own_words`.
+    With `each`, it is written once per record of that kind: for every record marked for the report,
+    and for `cases` many in a short, usual and long paper. `fallback` is used if no wording can be
+    filled. Papers shorter than `from_length` omit it. A `lead` appears only if other sentences
+    follow; a `frame` needs no fact. `own_words` quotes the clerk's own sentence on a record.
 
     A speech prefers the `spoken` wordings; if that list is empty, it leaves the sentence to the
-    attached table. Only the `readers` get it at all. One that stands `alone` is written where its
-    subject has nothing else to say. `item` opens a numbered item (一是…) of a highlight; the
-    highlighted fields take turns among its labels.
+    attached table. Only the audiences in `readers` get it at all. One with `alone` is written only
+    if its subject has no other sentence. `item` opens a numbered item (一是…) of a highlight; the
+    highlighted policy areas rotate through its labels.
 
-    Events that are known from a news item are told only by the patterns for `news`, and all of
-    them. Such a pattern takes those whose 自定类别 it has `named`, or else those that none names.
+    Events that are known from a news item are all described, and only by patterns with `news`. Such
+    a pattern takes those whose 自定类别 is in `named`, or else those that no pattern names.
 
-    Like cases get one sentence, worded as `together`. Each may then add a `brief` one of its own.
-    Cases of which no brief one can be written are named in one `joined` sentence.
+    Similar records share one sentence, worded as `together`. Each may then add a `brief` one of its
+    own. Records for which no brief one can be written are named in one `joined` sentence.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -70,9 +70,10 @@ class SentencePattern(BaseModel):
 class HighlightRule(BaseModel):
     """What makes a subject one of the year's highlights, with a `heading` of its own.
 
-    It takes over the subjects that it `covers`, or else the cases of one `field`. `group` places it
-    in an outline, and a change of its `figure` against last year speaks for it. It is not
-    proposed while the figure that it `needs` is zero, because its heading would be untrue.
+    It replaces the subjects that it `covers`, or else takes the examples of one policy area
+    (`field`). `group` places it in an outline, and growth of its `figure` since last year raises
+    its score. It is not proposed while the figure that it `needs` is zero, because its heading
+    would be untrue.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -86,12 +87,13 @@ class HighlightRule(BaseModel):
 
 
 class ParagraphSubject(BaseModel):
-    """What a paragraph can be about.
+    """A topic that a generated paragraph can cover, with its sentence templates.
 
     `keywords` recognise it in last year's report; only subjects that have some are offered to the
-    clerk. Starred records of its `registers` are told here. `asks` are the figures that an office
-    without these registers is asked for, and `example` shows how to state an event. `listed` words
-    an answer that only lists names. A `direction` is a heading among next year's tasks.
+    clerk. Records of its `registers` that are marked for the report are described here. `asks` are
+    the figures that an office without these registers is asked for, and `example` shows how to
+    state an event. `listed` words a reply that only lists names. A `direction` is a heading among
+    next year's tasks.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -112,7 +114,7 @@ class ParagraphSubject(BaseModel):
         return figures_in(w for s in self.sentences.values() for w in s.all_wordings)
 
     def stated_codes(self, key: str) -> set[str]:
-        """Return the codes of the stated facts that can give this subject something to say."""
+        """Return the codes of the facts typed by the clerk that this subject's sentences use."""
         patterns = (w for sentence in self.sentences.values() for w in sentence.all_wordings)
         answers = {code for p in patterns for code in re.findall(r"year\.\w+", p)}
         return {f"event.{key}", *self.asks, *answers}
@@ -140,7 +142,7 @@ def subjects() -> dict[str, ParagraphSubject]:
 
 
 def _for_each_field(source: str) -> str:
-    """Repeat a file that begins with a table [fields] for each of its lines."""
+    """Return TOML source with its template repeated for each policy area under [fields]."""
     if not (start := re.search(r"^\[FIELD_KEY]", source, re.MULTILINE)):
         return source
     fields, template = tomllib.loads(source[: start.start()])["fields"], source[start.start() :]
@@ -158,7 +160,7 @@ def highlight_of(key: str) -> HighlightRule | None:
 
 
 def covered_by(keys: Iterable[str]) -> set[str]:
-    """Return the subjects that the highlights among these keys take over."""
+    """Return the keys of the subjects that the highlights among these keys replace."""
     return {covered for key in keys if (found := highlight_of(key)) for covered in found.covers}
 
 

@@ -12,10 +12,10 @@ KEY_SEPARATOR = "+"
 def group_events(
     events: Sequence[CitableRecord], written: Iterable[str], facts: ReportFacts
 ) -> dict[str, list[CitableRecord]]:
-    """Return the events of each sentence in their order, under their joined keys: "3+7".
+    """Group the events that share a sentence, keyed by their joined record keys: "3+7".
 
-    A sentence that is `written` under such a name takes no further event. The clerk may have
-    reworded it, and a late record that joined it would then never be told.
+    A group whose key is already `written` takes no further event: the clerk may have reworded its
+    sentence, and a late record that joined it would then never appear.
     """
     # An event that has left its group for a sentence of its own stays there.
     names = sorted(written, key=len, reverse=True)
@@ -35,7 +35,7 @@ def group_events(
 
 
 def _needs_own_sentence(event: CitableRecord, facts: ReportFacts) -> bool:
-    """Whether more is to be said of the event than a topic and a result under that topic."""
+    """Whether an event is marked for the report or has more to quote than a topic and result."""
     if facts.is_starred(event) or facts.passage_of(event) or facts.has_follow_ups(event):
         return True
     note = facts.notes.get(event.address)

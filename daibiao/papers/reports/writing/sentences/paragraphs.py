@@ -32,12 +32,12 @@ def new_recipe(
 
 
 def write_paragraph(recipe: ParagraphRecipe, facts: ReportFacts, kind: str = BODY) -> Paragraph:
-    """Return a new paragraph; it has no pieces where the records have nothing to tell."""
+    """Generate a paragraph from the records; it is empty if they have nothing on its subjects."""
     return rewrite_paragraph(Paragraph(kind, ()), recipe, facts)
 
 
 def slotted_sentences(paragraph: Paragraph) -> list[tuple[str, Pieces]]:
-    """Return each sentence with the slot that wrote it, or with OWN."""
+    """Return each sentence with the id of the template that generated it; OWN if the clerk's."""
     slots = {mark: slot for slot, mark in paragraph.recipe.written} if paragraph.recipe else {}
     return [(slots.pop(fingerprint(s), OWN), s) for s in split_sentences(paragraph.pieces)]
 
@@ -65,10 +65,10 @@ def own_sentences(paragraph: Paragraph) -> list[Pieces]:
 def rewrite_paragraph(
     paragraph: Paragraph, recipe: ParagraphRecipe, facts: ReportFacts, *, may_grow: bool = True
 ) -> Paragraph:
-    """Return the paragraph as `recipe` and today's records give it.
+    """Return the paragraph regenerated from `recipe` and the current records.
 
-    The clerk's sentences stay where they are. What she changed or deleted is not written again.
-    Unless it `may_grow`, only the sentences that it has are written again.
+    The clerk's sentences stay where they are, and those that the clerk changed or deleted are not
+    generated again. Without `may_grow`, no new sentence is added.
     """
     current = slotted_sentences(paragraph)
     present = {slot for slot, _ in current}
@@ -93,7 +93,10 @@ def rewrite_paragraph(
 
 
 def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> int:
-    """Return `at`, or if that is in another of the clerk's items, the end of the subject's own."""
+    """Return the index at which to insert a sentence so that it is in its subject's item.
+
+    That is `at`, or the end of the subject's item if `at` lies in another of the clerk's items.
+    """
     own = [n for n, (slot, _) in enumerate(sentences) if subject_of(slot) == subject]
     leads = [n for n, (slot, pieces) in enumerate(sentences) if slot == OWN and opens_item(pieces)]
     if not own:
@@ -104,12 +107,15 @@ def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> 
 
 
 def _closed(sentence: Pieces) -> Pieces:
-    """Without its full stop a sentence runs into the next, and both count as the clerk's own."""
+    """Return the sentence with a full stop added if it lacks one.
+
+    Otherwise it would run into the next, and both would count as written by the clerk.
+    """
     return sentence if len(split_sentences((*sentence, "…"))) > 1 else (*sentence, "。")
 
 
 def unused_sentences(paragraph: Paragraph, facts: ReportFacts) -> list[PlannedSentence]:
-    """Return what else the records could say on the paragraph's subjects, cases first."""
+    """Return further sentences that could be generated for a paragraph, examples first."""
     if paragraph.recipe is None:
         return []
     fullest = plan_sentences(paragraph.recipe.changed(length=ParagraphLength.FULL), facts)

@@ -44,7 +44,10 @@ MAX_SOURCES_TOLD = 2  # of one kind, where a paper would otherwise tell fewer ca
 
 @dataclass(frozen=True)
 class PlannedSentence:
-    """`slot` is `subject.pattern`, for a case `subject.pattern#key`, for a group `…#key+key`."""
+    """A generated sentence, with the record (`case`) that it describes, if any.
+
+    Its id `slot` is `subject.pattern`, with `#key` for one record or `#key+key` for a group.
+    """
 
     slot: str
     pieces: Pieces
@@ -54,7 +57,7 @@ class PlannedSentence:
 
 @dataclass(frozen=True)
 class _Item:
-    """The sentences of a subject from one pattern with an `item` up to the next."""
+    """One numbered item (一是…) of a generated paragraph, with its label and sentences."""
 
     slot: str
     label: str
@@ -62,7 +65,7 @@ class _Item:
 
 
 def plan_sentences(recipe: ParagraphRecipe, facts: ReportFacts) -> list[PlannedSentence]:
-    """Return the paragraph's sentences in order; none where the records have nothing to tell."""
+    """Generate a paragraph's sentences in order; none if the records have nothing on it."""
     elsewhere = [key for key in recipe.highlights if key not in recipe.subjects]
     known = [key for key in dict.fromkeys(recipe.subjects) if key in subjects()]
     known = [key for key in known if key not in covered_by(elsewhere)]
@@ -137,7 +140,10 @@ class _Planner:
     def render(
         self, pattern: SentencePattern, case: CitableRecord | None = None, turn: int = 0
     ) -> Pieces:
-        """Consecutive cases take turns among the wordings."""
+        """Return the first wording of a pattern that can be filled, or ().
+
+        `turn` rotates the wordings, so that consecutive examples read differently.
+        """
         is_spoken = self.is_spoken and self.recipe.wording % WORDING_TURNS == 0
         spoken = _rotated(pattern.spoken or (), self.first_turn + turn) if is_spoken else ()
         usual = _rotated(pattern.wordings, self.recipe.wording + turn)
@@ -196,9 +202,10 @@ class _Planner:
             yield from self._follow_ups(subject, record, pieces)
 
     def _turn_of(self, pattern: SentencePattern, record: CitableRecord, position: int) -> int:
-        """A matter that the clerk chose keeps its wording, so it is read as she saw it.
+        """Return the index of the wording to try first for a record's sentence.
 
-        The other matters of a speech go on where those of the field before them left off.
+        A matter that the clerk chose keeps the wording shown in the preview. The other matters of a
+        speech continue the rotation from the previous policy area.
         """
         if KINDS[record.kind].register_slug not in MATTERS:
             return position
@@ -213,7 +220,7 @@ class _Planner:
     def _events(
         self, name: str, pattern: SentencePattern, events: list[CitableRecord]
     ) -> Iterator[PlannedSentence]:
-        """Events of a kind in one sentence, followed by a few of their results."""
+        """Yield one sentence for each group of similar events, then a few of their results."""
         prefix = name + CASE_SEPARATOR
         known = (*self.recipe.slots, *self.recipe.pinned)
         written = [slot.removeprefix(prefix) for slot in known if slot.startswith(prefix)]
@@ -232,10 +239,10 @@ class _Planner:
     def _like_matters(
         self, pattern: SentencePattern, chosen: list[CitableRecord], *, is_bare: bool = False
     ) -> list[CitableRecord]:
-        """Return the cases that a speech tells under one opening; none if there is only one.
+        """Return the records that a speech lists under one opening; [] if fewer than two.
 
-        With `is_bare`, those of which only the name is known, so that they share one sentence.
-        A case that the clerk chose keeps the sentence that she saw.
+        With `is_bare`, return those of which only the name is known, which share one sentence. A
+        record that the clerk chose is excluded, and keeps the sentence shown in the preview.
         """
         if not (self.is_spoken and (pattern.joined if is_bare else pattern.together)):
             return []
@@ -248,8 +255,9 @@ class _Planner:
     def _bare_groups(
         self, name: str, pattern: SentencePattern, chosen: list[CitableRecord]
     ) -> dict[str, list[CitableRecord]]:
-        """Return the matters that share one sentence, by its slot. As with events, a sentence
-        that is written takes no further one.
+        """Map a sentence id to the records, known only by name, that share that sentence.
+
+        As with events, a sentence that is already written takes no further record.
         """
         prefix = name + CASE_SEPARATOR
         written = [slot.removeprefix(prefix) for slot in self.recipe.slots if prefix in slot]
@@ -270,7 +278,7 @@ class _Planner:
         return _first_filled(self._renderer(case), _rotated(pattern.brief, turn))
 
     def _news_stories(self, key: str, about: str) -> Iterator[PlannedSentence]:
-        """The stories without an event that the clerk filed under the subject `about`."""
+        """Yield a sentence for each news example that the clerk filed under the subject `about`."""
         facts = self.facts
         if facts.scope.town is None or facts.scope.register_slug:
             return
@@ -289,13 +297,17 @@ class _Planner:
     def _follow_ups(
         self, subject: str, source: CitableRecord, case: Pieces
     ) -> Iterator[PlannedSentence]:
-        """What was handed over and what came of it, unless the `case` itself has said so."""
+        """Yield sentences on a record's follow-up tasks, unless the sentence `case` covers them."""
         for pattern in subjects()[FOLLOW_UPS].sentences.values():
             if (pieces := self.render(pattern, source)) and chips_of(pieces)[0] not in case:
                 yield PlannedSentence(f"{subject}.{chips_of(pieces)[0].code}", pieces)
 
     def _has_room_for_story(self, record: CitableRecord) -> bool:
-        """A paper on one event has paragraphs for it, and an event's story is no deputy's own."""
+        """Whether a record's sentence may be followed by its problem, action and result.
+
+        Not in a paper on one event, which has paragraphs for those, nor for an event in a deputy's
+        report, since they are not that deputy's work.
+        """
         about = self.facts.scope.register_slug
         return not about or (about == DEPUTY and not hasattr(record.row, "event"))
 
@@ -315,7 +327,10 @@ class _Planner:
         return record.kind != "activity" or kind not in set(NamedKind)
 
     def _belongs_here(self, record: CitableRecord) -> bool:
-        """A case of a highlighted field is told in that highlight, and 述职 in its own sentence."""
+        """Whether a record belongs in this paragraph; if described elsewhere, mark it as cited.
+
+        A record of a highlighted policy area goes in that highlight, and 述职 has its own sentence.
+        """
         is_meeting = record.kind == "activity" and record.row.event.title == REPORT_MEETING
         if is_meeting and not self.facts.is_starred(record):
             self.cited.add(record.address)
@@ -330,7 +345,11 @@ class _Planner:
     def _choose(
         self, pattern: SentencePattern, slots: dict[CitableRecord, str]
     ) -> list[CitableRecord]:
-        """Pinned and starred cases first; then those already written, fresh ones, skipped ones."""
+        """Return the records to cite as examples for a pattern.
+
+        Pinned ones and those marked for the report take priority, then those already written, new
+        ones and lastly skipped ones.
+        """
         recipe = self.recipe
         by_slot = {slot: record for record, slot in slots.items() if self.facts.may_tell(record)}
         pinned, skipped, written = (
@@ -364,7 +383,7 @@ class _Planner:
     def _without_namesakes(
         self, ranked: Iterable[CitableRecord], kept: list[CitableRecord]
     ) -> Iterator[CitableRecord]:
-        """A second record of the same matter would only repeat the first one's sentence."""
+        """Yield the records, skipping duplicates of one matter unless they are in `kept`."""
         told = set()
         for record in ranked:
             identity = self.facts.identity(record)
@@ -373,14 +392,14 @@ class _Planner:
             told.add(identity)
 
     def _tells_all(self) -> bool:
-        """A speech or briefing on a thin year would be a stub with the usual share of cases."""
+        """Whether to cite every example: a speech on a year with few records would be too short."""
         is_selecting = self.recipe.reader is not Readership.FILE and not self.recipe.is_embedded
         return is_selecting and self.recipe.length >= ParagraphLength.USUAL and self.facts.is_thin
 
     def _story(
         self, subject: str, address: tuple[str, int], *opening: str, turn: int = 0
     ) -> Iterator[PlannedSentence]:
-        """What the note on a record tells: its problem and action, then its result."""
+        """Yield sentences from the clerk's note on a record: problem and action, then result."""
         if (note := self.facts.notes.get(address)) is None:
             return
         patterns = subjects()[STORY].sentences
@@ -392,7 +411,7 @@ class _Planner:
     def _clerks_additions(
         self, key: str, about: str, *, is_first: bool
     ) -> Iterator[PlannedSentence]:
-        """The story of a starred record that no pattern tells, and events the clerk stated."""
+        """Yield sentences on uncited records marked for the report, and on typed-in events."""
         scope, subject = self.facts.scope, subjects()[about]
         if scope.town:
             for address, note in self.facts.notes.items():
@@ -413,7 +432,7 @@ class _Planner:
 def case_sentence(
     slot: str, record: CitableRecord, recipe: ParagraphRecipe, facts: ReportFacts
 ) -> Pieces:
-    """Return a chosen matter's sentence as `subject.pattern` gives it under that recipe."""
+    """Return the sentence that the template `slot` (`subject.pattern`) gives for one record."""
     key, _, name = slot.partition(".")
     planner = _Planner(recipe, facts, [])
     planner.is_spoken = recipe.reader is Readership.HALL
@@ -421,14 +440,14 @@ def case_sentence(
 
 
 def _single_slots(slots: Iterable[str]) -> Iterator[str]:
-    """Yield the slots, and for that of a group the slot of each of its cases."""
+    """Yield the sentence ids, splitting a group's (`a.b#3+7`) into one for each record."""
     for slot in slots:
         name, separator, keys = slot.partition(CASE_SEPARATOR)
         yield from (name + separator + key for key in keys.split(KEY_SEPARATOR))
 
 
 def _own_turn(matter: CitableRecord) -> int:
-    """Return a turn among the wordings that does not depend on where the matter stands."""
+    """Return a wording index from a record's date, so that it is independent of its position."""
     day = matter.row.received_on
     return day.month + day.day if day else 0
 
@@ -443,7 +462,7 @@ def _first_filled(renderer: PatternRenderer, wordings: Iterable[str]) -> Pieces:
 
 
 def _touches(pieces: Pieces, topic: str) -> bool:
-    """Whether what the sentence quotes has two consecutive characters of the topic."""
+    """Whether a sentence's linked values contain two consecutive characters of the topic."""
     quoted = " ".join(chip.text for chip in chips_of(pieces))
     return any(topic[n : n + 2] in quoted for n in range(len(topic) - 1))
 

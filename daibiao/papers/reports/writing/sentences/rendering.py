@@ -109,11 +109,12 @@ def placeholders(node: Node) -> Iterator[str]:
 
 @dataclass
 class PatternRenderer:
-    """Bare placeholders refer to the record `case`; `cited` are the earlier cases.
+    """Fills sentence templates with linked values from the records.
 
-    With `field`, lists hold only the records of that field. `highlights` are their names.
-    `group` are the cases that the sentence tells together, in order of time.
-    `screen` may change the chip of a record's detail, or leave it out as if it were not known.
+    Bare placeholders refer to the record `case`; `cited` are the records already mentioned. With
+    `field`, lists hold only the records of that policy area. `highlights` are the names of the
+    paper's highlights. `group` are the records that share the sentence, in order of time. `screen`
+    may change a quoted detail, or return None to treat it as unknown.
     """
 
     facts: ReportFacts
@@ -135,9 +136,9 @@ class PatternRenderer:
         return merge_text(tidy)
 
     def in_office_words(self, pattern: str) -> str:
-        """Patterns are written for a town; `{$place}党委` is 街道党工委 in a street.
+        """Adapt a template to the office: `{$place}党委` becomes 街道党工委 in a street.
 
-        A county's facts are of its townships' bodies and deputies, not of its own.
+        In a county's paper the place becomes 乡镇, since its facts are its townships', not its own.
         """
         scope = self.facts.scope
         if scope.town:
@@ -197,7 +198,7 @@ class PatternRenderer:
         return ["、".join(first) + "和" + last] if first else [last]
 
     def _increase(self, code: str) -> Filled:
-        """Only a clear rise over a whole last year is worth a clause."""
+        """Fill in a figure's rise since last year; None if small or last year is incomplete."""
         if not self.facts.is_comparable(code):
             return None
         growth, more = (f"{code}{AGAINST}{change}" for change in (GROWTH, MORE))
@@ -207,7 +208,7 @@ class PatternRenderer:
         )
 
     def _new_term(self) -> Filled:
-        """Nothing, on condition that the session which hears the report is a term's first."""
+        """Return [] if the session that hears the report opens a term of office, else None."""
         first = "<{coming_session:opening}|{!coming_session:count}{last_session:next_opening}>"
         return None if self._fill(parse(first)) is None else []
 
@@ -218,7 +219,10 @@ class PatternRenderer:
         return [chip(TOWN_FIGURE, self.facts.scope.place.name)]
 
     def _figure(self, code: str) -> Filled:
-        """Zero is never written: an empty register looks the same. Money brings its own 万."""
+        """Fill in a figure's value, large sums in 万; None if it is unknown or zero.
+
+        Zero is never written, since it may only mean that the register is not kept.
+        """
         unit, value = require_figure(code).unit, self.facts.number(code)
         if not value:
             return None
@@ -235,7 +239,7 @@ class PatternRenderer:
         return self._stated("value", code)
 
     def _counted(self, code: str, value: Decimal) -> Filled:
-        """A total of which some parts are unknown, or known as 40余, is told as a lower bound."""
+        """Fill in a count, with 至少 or 余 if some of its parts are unknown or rounded."""
         number, gaps = Chip(code, format_number(value)), self.facts.assessed(code).gaps
         if not gaps:
             return [number]
@@ -243,7 +247,7 @@ class PatternRenderer:
         return [number, "余"] if is_round else ["至少", number]
 
     def _cell(self, code: str) -> Filled:
-        """A figure in a table: zero is written if it is known."""
+        """Fill in a figure for a table cell, where a known zero is written; None if unknown."""
         if code in self.facts.stated:
             return self._stated_total(code)
         value = self.facts.number(code)
@@ -319,7 +323,7 @@ class PatternRenderer:
         return self._stated("value", self.facts.scope.deputy_prefix + question)
 
     def _group_details(self, of_note: str | None, detail: str) -> Filled:
-        """Each different value once; 等 stands for the cases that have none."""
+        """List a detail's distinct values in the group, noting that 等 is due if any is missing."""
         cite = self.facts.cite_note if of_note else self.facts.cite
         chips = [cite(record, detail) for record in self.group]
         different = [*{item.text: item for item in chips if item}.values()]
@@ -386,7 +390,7 @@ def _is_named(words: str, named: Collection[str], detail: str) -> bool:
 
 
 def _heaviest(stops: re.Match[str]) -> str:
-    """Where an optional clause is left out, two stops meet."""
+    """Return the strongest of adjacent punctuation marks, left by an omitted optional clause."""
     return max(stops[0], key=_STOPS_BY_WEIGHT.index)
 
 

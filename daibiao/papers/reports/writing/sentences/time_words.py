@@ -16,7 +16,7 @@ DECEMBER = 12
 
 
 def scope_words(scope: ReportScope) -> dict[str, str]:
-    """Return each word by its name; an empty one leaves its clause out."""
+    """Return the values of `{$place}`, `{$since}` and so on, by name; "" omits the clause."""
     period = scope.period
     county = scope.town.county if scope.town else scope.place
     above = county.name[-1] if county and county.name[-1] in "区市旗" else "县"
@@ -56,7 +56,10 @@ def years_in_words(period: Period) -> str:
 
 
 def _time(scope: ReportScope) -> tuple[str, str, str, str]:
-    """Return the period in a title, opening a sentence and before a total, and what follows it."""
+    """Return four phrases for the period: for a title, an opening, a total and the outlook.
+
+    For a whole year: 2026年, 一年来, 全年 and 2027年.
+    """
     period, year = scope.period, f"{scope.year}年"
     if scope.is_several_years:
         since = f"{years_in_words(period)}来"

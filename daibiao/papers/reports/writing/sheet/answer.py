@@ -28,10 +28,10 @@ MAX_QUOTE_CHARS = 30
 
 @dataclass(frozen=True)
 class AnsweredPaper:
-    """The whole paper, and a note with the facts of each sentence that the model wrote.
+    """A paper built from a chat model's reply, with a note of the facts each sentence cites.
 
-    `left_out` are the lines in which the chat spoke to its user. `remarks` point at a doubtful
-    ending, and at lines that were kept although they may be the chat's.
+    `left_out` are the lines in which the model addressed its user. `remarks` warn of a doubtful
+    ending, and of lines that were kept although they may be such chatter.
     """
 
     draft: Draft
@@ -43,10 +43,10 @@ class AnsweredPaper:
 def read_answer(
     answer: str, entries: Mapping[int, FactSheetEntry], offline: Draft, book: FactBook, model: str
 ) -> AnsweredPaper:
-    """Return the answer as a paper. Raises UnusableAnswer.
+    """Build a whole paper from a chat model's reply. Raises UnusableAnswer.
 
     The `offline` draft gives what a model does not write: masthead, photographs, signature and the
-    attached table, and the title if the answer has none.
+    attached table, and the title if the reply has none.
     """
     parsed = parse_lines(answer)
     lines = [line for line in parsed if line.voice is not LineVoice.CHAT]
@@ -82,7 +82,7 @@ def _remarks(lines: Sequence[IncomingLine]) -> Iterator[str]:
 
 
 def require_paper(lines: Sequence[IncomingLine]) -> None:
-    """Raise UnusableAnswer for a refusal or a question."""
+    """Raise UnusableAnswer if a chat model's reply is so short that it cannot be a paper."""
     is_short = sum(len(line.text) for line in lines) < MIN_UNMARKED_CHARS
     if is_short and not any(line.has_mark or line.kind in FOOT_KINDS for line in lines):
         raise UnusableAnswer("答复太短，不像一份文稿，正文没有改动。请让大模型重新写一次。")
@@ -94,7 +94,10 @@ def citation_notes(
     entries: Mapping[int, FactSheetEntry],
     model: str,
 ) -> Iterator[MarginNote]:
-    """Yield a note for each sentence of the paragraphs whose index `cited` has."""
+    """Yield a margin note with the cited facts for each sentence of the paragraphs in `cited`.
+
+    `cited` maps a paragraph's index to the fact numbers of each of its sentences.
+    """
     remaining = {index: iter(numbers) for index, numbers in cited.items()}
     for sentence in sentences_of(draft):
         if sentence.paragraph in remaining:
@@ -105,7 +108,7 @@ def citation_notes(
 
 
 def _frame(offline: Draft, kinds: set[str]) -> tuple[list[Paragraph], list[Paragraph]]:
-    """Return our paragraphs that stand before the model's, and after them."""
+    """Return the offline draft's paragraphs to put before and after the chat model's text."""
     paragraphs = offline.paragraphs[: table_start(offline)]
     head = [*takewhile(lambda p: p.kind != BODY and not p.level, paragraphs)]
     before = [p for p in head if p.kind not in HEAD_KINDS]

@@ -43,11 +43,12 @@ _ACTIVITIES = "activities"
 
 @dataclass(frozen=True, kw_only=True)
 class OutgoingCase:
-    """A record's line as `text`, with the `words` that leave only by the clerk's choice.
+    """The part of a record's text that is sent to a chat model only if the clerk selects it.
 
-    One that `is_confirmed` was chosen for the paper in these words already. The program proposes
-    only one that `is_told` by the offline draft's own rules, and has no `warning`. A matter that
-    `lacks_result` is solved, but nothing says what was done.
+    `words` is that part, and `text` the record's whole description with it. With `is_confirmed`,
+    the clerk already chose these words for the paper. The program proposes it only if it `is_told`
+    (the offline draft would quote it) and has no `warning`. A matter that `lacks_result` is solved,
+    but nothing says what was done.
     """
 
     key: str
@@ -65,12 +66,12 @@ class OutgoingCase:
 
     @property
     def mark(self) -> str:
-        """Names the case in these words, so that a tick on an old page chooses no new ones."""
+        """The key with a digest of the words, so that a stale form cannot select changed text."""
         return f"{self.key}#{self.digest}"
 
 
 def is_written_for_papers(note: RecordNote) -> bool:
-    """Whether the note's story is the clerk's own account of public work, and so needs no tick."""
+    """Whether a note is the clerk's own account of public work, and so is sent without asking."""
     register = BY_SLUG.get(note.book)
     if register is None or register.personal_data is PersonalData.HOUSEHOLD:
         return False
@@ -83,9 +84,9 @@ def is_visit(activity: Any) -> bool:
 
 
 class QuotedLines:
-    """The lines of one paper's records as they may leave.
+    """Describes one paper's records for a chat model, separating public from personal text.
 
-    `with_names` fills with each record's words that have a possible name.
+    `with_names` collects, by record, the texts in which a possible name was found.
     """
 
     def __init__(self, book: FactBook) -> None:
@@ -96,9 +97,9 @@ class QuotedLines:
         self._topics: dict[CitableRecord, set[str]] = {}  # what its public clauses lack as a topic
 
     def brief(self, record: CitableRecord, said: str = "", key: str = "") -> str:
-        """Return the line without its case; empty if it says nothing without.
+        """Return a record's description without its personal text; "" if nothing is left.
 
-        A topic stays if it is in the text that is `said` beside the line anyway.
+        A withheld topic is kept if it occurs in `said`, a text that is sent anyway.
         """
         clauses = self._public_clauses(record)
         if _is_told_by_item(record, key):
@@ -111,7 +112,7 @@ class QuotedLines:
         return self._with_town(record, str(clauses))
 
     def case(self, record: CitableRecord, key: str) -> OutgoingCase | None:
-        """Return the record's running text as a case; None if its line has none."""
+        """Return the record's text that needs the clerk's consent to be sent; None if none."""
         if key not in self._cases:
             self._cases[key] = self._case(record, key)
         return self._cases[key]
@@ -154,14 +155,17 @@ class QuotedLines:
         )
 
     def _is_starred_story(self, record: CitableRecord, whole: RecordClauses) -> bool:
-        """Whether the case is just a starred story, whose page showed the title beside it."""
+        """Whether the withheld text is just the `Story` of a record marked for the report.
+
+        The clerk saw its title beside it when marking it, so the title needs no further consent.
+        """
         if not (whole.story and self._facts.is_starred(record)):
             return False
         with_topics = self._unasked_clauses(record, self._topics.get(record, ()))
         return _not_in(with_topics, whole) == whole.story
 
     def is_public_title(self, title: str, record: CitableRecord | None = None) -> bool:
-        """Whether a title tells of no one person, and was not copied from a resident's opinion."""
+        """Whether a title is about no individual, and not copied from a resident's opinion."""
         if title in self._facts.public_names or title in self._facts.residents.people.places:
             return True
         if self._book.exposes(title) or self._opinions.found_in(title):
@@ -169,7 +173,7 @@ class QuotedLines:
         return not self.cleared(record, title).has_masked_names
 
     def cleared(self, record: CitableRecord | None, words: str) -> ClearedNews:
-        """Return the words with their possible names, under the choices for the record's item."""
+        """Return a `ClearedNews` for the words, using the masking choices of the record's note."""
         note = self._facts.notes.get(record.address) if record else None
         corrections = MaskingChoices(**note.corrections) if note else None
         return ClearedNews(words, self._facts.residents, corrections)
@@ -183,7 +187,7 @@ class QuotedLines:
         return cleared.mask(words)
 
     def quoting(self, record: CitableRecord | None, chip: Chip) -> QuotingKind:
-        """Return what kind of words a chip of the record has."""
+        """Return a quoted detail's privacy class; a home visit's titles count as personal."""
         quoting = quoting_of(chip.code)
         is_typed = quoting is QuotingKind.TITLE and chip.text != ActivityKind.VISIT.label
         if is_typed and record and self._is_visit(record):
@@ -205,7 +209,7 @@ class QuotedLines:
         return self._public[record]
 
     def _public_result(self, record: CitableRecord) -> str:
-        """Return the result that a paper tells from the matter's remark, if it may go unasked."""
+        """Return the result stated in a matter's remark if it is safe to send unasked, or ""."""
         if record.address[0] not in MATTERS or record.kind == NOTE:
             return ""
         story, title = self._facts.story(record), getattr(record.row, "title", "")
@@ -216,7 +220,7 @@ class QuotedLines:
         return result if is_public else ""
 
     def _unasked_clauses(self, record: CitableRecord, topics: Collection[str]) -> RecordClauses:
-        """Return the clauses that need no choice, and those with these topics."""
+        """Return a record's clauses that may be sent without consent, allowing these `topics`."""
         clauses = self._book.clauses(record, partial(self._if_public, record, topics))
         note = self._facts.notes.get(record.address)
         is_own = note is not None and is_written_for_papers(note) and not self._is_visit(record)
@@ -254,18 +258,18 @@ class QuotedLines:
 
 
 def _is_told_by_item(record: CitableRecord, key: str) -> bool:
-    """Whether the line was read from the item that the key names, and would only repeat it."""
+    """Whether `key` is a news item from which this record was made, so that both say the same."""
     event = getattr(record.row, "event", None)
     return is_item_key(key) and event is not None and event.is_from_news
 
 
 def _core_of(topic: str) -> str:
-    """Return the words that a paper would use: 加固河堤 for 《关于加固河堤的建议》."""
+    """Return a title's bare topic: 加固河堤 for 《关于加固河堤的建议》."""
     return phrases.request(topic.strip("“”")) or topic
 
 
 def _not_in(public: RecordClauses, whole: RecordClauses) -> str:
-    """Return the clauses of a line that its public form lacks, or has shorter."""
+    """Return, as one text, the clauses of `whole` that differ from those of `public`."""
 
     def longer(own: tuple[str, ...], shown: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(clause for clause in own if clause not in shown)

@@ -57,7 +57,10 @@ def speaks_to_user(text: str) -> bool:
 
 
 def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[LineVoice]:
-    """Return who speaks in each line. `marked` says which of them cite the fact sheet."""
+    """Classify each line of a chat model's reply: paper text, chatter, omission or doubtful.
+
+    `marked` says which lines cite the fact sheet.
+    """
     end, cites = _end_of_paper(texts), any(marked)
     # After a part's last marked sentence, with no heading or close to come, a chat comments on it.
     last_own = max(
@@ -88,7 +91,7 @@ def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[LineVoice]:
 
 
 def _end_of_paper(texts: Sequence[str]) -> int:
-    """Return the index after the close, or that of a note which no further part follows."""
+    """Return the index of the line at which the paper ends and the chat model's notes begin."""
     end = len(texts)
     for index in reversed(range(1, len(texts))):
         text = texts[index]
@@ -102,14 +105,14 @@ def _end_of_paper(texts: Sequence[str]) -> int:
 
 
 def _opens_part(text: str) -> bool:
-    """A chat numbers its own notes 1. and 2., so only higher headings count."""
+    """Whether a line begins a section of the paper; a chat model's own 1. and 2. do not."""
     if is_heading(text):
         return classify_heading(text)[0] in {"heading1", "heading2"}
     return bool(OUTLOOK.search(text[:OPENING_CHARS]))
 
 
 def split_off_asides(line: str) -> list[str]:
-    """Return the line without the chat's asides, and then each of them as a line of its own."""
+    """Return the line without the chat model's bracketed remarks, then each of those remarks."""
     if OMISSION.search(line):
         return [line]
     return [ASIDE.sub("", line), *ASIDE.findall(line)]

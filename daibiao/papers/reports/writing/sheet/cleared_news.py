@@ -59,7 +59,7 @@ _TOTAL = lazy_re(r"(?<![家\d])(?<!家[有共])\d+[余多]?[户人名位条件�
 
 @dataclass(frozen=True)
 class MaskingChoices:
-    """The clerk's choices: words `masked` or `shown`, and sentences `struck` or `restored`."""
+    """The clerk's choices: names `masked` or `shown`, sentences omitted (`struck`) or kept."""
 
     masked: Sequence[str] = ()
     shown: Sequence[str] = ()
@@ -69,11 +69,12 @@ class MaskingChoices:
 
 @dataclass(frozen=True)
 class NewsPassage:
-    """A name or a sentence. `doubt` is why the program would hold it back; `line` its paragraph.
+    """A possible name or a sentence of a news item, and whether it is withheld (`is_held`).
 
-    A name `is_answered` once the clerk has said whether it is masked, here or in another item.
-    It `may_stay` if it seems an official's or no name at all, and `is_resident` if 村民 or the like
-    stands beside what the tagger is sure of.
+    `doubt` is the program's reason to withhold it, and `line` its paragraph. A name `is_answered`
+    once the clerk has decided whether to mask it, here or in another item. It `may_stay` if it
+    seems an official's or no name at all, and `is_resident` if the tagger is sure of it and 村民 or
+    the like stands beside it.
     """
 
     text: str
@@ -86,7 +87,7 @@ class NewsPassage:
 
     @property
     def is_preselected(self) -> bool:
-        """Whether a list shows it ticked to be held back."""
+        """Whether its "withhold" checkbox starts out checked on the review page."""
         return self.is_held and (self.is_answered or not self.may_stay)
 
     @property
@@ -95,7 +96,7 @@ class NewsPassage:
 
 
 class ClearedNews:
-    """A text with its names and sentences, each of which is held back or not."""
+    """Redacts a text: finds its possible names and private sentences, and masks or omits them."""
 
     def __init__(
         self, original: str, residents: ResidentNames, corrections: MaskingChoices | None = None
@@ -115,13 +116,13 @@ class ClearedNews:
 
     @cached_property
     def recorded(self) -> list[str]:
-        """The residents of the records whom the text names."""
+        """The names in the text that the records hold as residents' names."""
         spans = self._residents.recorded(self.original)
         return [*dict.fromkeys(self.original[start:end] for start, end in spans)]
 
     @cached_property
     def names(self) -> list[NewsPassage]:
-        """Every other possible name that is not public, and what the clerk masked."""
+        """The possible names that are not public or in `recorded`, plus words the clerk masked."""
         text, people, doubts = self.original, self._residents.people, self._guesses()
         chosen, plain = self.corrections.masked, without_spaces(text)
         for word in sorted(people.masked_words - self._public - {*chosen}):
@@ -186,7 +187,7 @@ class ClearedNews:
 
     @cached_property
     def _people_in_need(self) -> set[str]:
-        """The residents, and the names proposed as theirs, that share a sentence with need."""
+        """The residents' names that occur in a sentence on people in need (低保户, 慰问)."""
         on_need = [
             without_spaces(one) for _, one in _sentences(self.original) if tells_of_need(one)
         ]
@@ -231,7 +232,7 @@ class ClearedNews:
 
     @cached_property
     def text(self) -> str:
-        """What leaves the office; empty if every sentence is struck."""
+        """The redacted text that may leave the office; "" if every sentence is withheld."""
         if self.is_all_struck:
             return ""
         lines = (
@@ -264,7 +265,7 @@ class ClearedNews:
         return without_numbers(text)
 
     def clear_excerpt(self, excerpt: str) -> str:
-        """Like `mask`, for words that were copied from the item; struck sentences go too."""
+        """Return an excerpt of the item masked, and without the sentences the clerk removed."""
         for sentence in self.sentences:
             if sentence.is_held and self.is_struck(sentence.text):
                 excerpt = excerpt.replace(sentence.text.strip().rstrip("。"), OMISSION.rstrip("。"))
@@ -282,7 +283,7 @@ class ClearedNews:
         )
 
     def is_struck(self, sentence: str) -> bool:
-        """Whether the clerk herself has struck the sentence."""
+        """Whether the clerk has removed this sentence, also if it was slightly edited since."""
         struck = self.corrections.struck
         if self._was_wrapped and any(text in sentence for text in struck):
             return True  # the clerk struck it line by line
@@ -293,30 +294,33 @@ class ClearedNews:
 
 
 class UntaggedNews(ClearedNews):
-    """For a check inside the office while the tagger is missing. It masks less; never send it."""
+    """A `ClearedNews` that works without the name tagger, for checks inside the office only.
+
+    It masks less, so its text must never be sent out.
+    """
 
     def _guesses(self) -> dict[str, str]:
         return {match["name"]: MAYBE_A_RESIDENT for match in named_residents(self.original)}
 
 
 def without_numbers(text: str) -> str:
-    """Return the text with a word for each telephone, identity or card number."""
+    """Return the text with each telephone, identity or card number replaced by （号码）."""
     return replace_numbers(text, set(NumberKind), lambda _: "（号码）")
 
 
 def release_news(
     *, note: RecordNote, by: Author, corrections: MaskingChoices | None = None
 ) -> None:
-    """Record that the clerk has read the cleared text of the present material. Raises Refused."""
+    """Record that the clerk has reviewed a news item's redacted text. Raises Refused."""
     note.corrections = asdict(corrections or MaskingChoices(**note.corrections))
     note.cleared_digest = note.material_digest
     save_note(note=note, by=by)
 
 
 def correct_news(*, note: RecordNote, news: ClearedNews, by: Author) -> None:
-    """Release the item with the corrections of `news`, and keep her answers for the whole town.
+    """Mark a news item as reviewed with the masking choices of `news`. Raises Refused, NotAllowed.
 
-    Raises Refused, NotAllowed.
+    The clerk's decisions on names are also stored for the whole town.
     """
     masked = news.corrections.masked
     words = (name.text for name in news.names if len(name.text) <= MAX_WORD_LENGTH)

@@ -14,9 +14,11 @@ NUMBER = "#"
 
 
 class SheetSection(BaseModel):
-    """`totals` maps a code to its words, and `records` a kind to how many are taken unasked.
+    """One section of the fact sheet that is sent to a chat model, as set in `contents.toml`.
 
-    It also takes the activities whose 自定类别 it has `named`, and the `stories` of that part.
+    `totals` maps a figure code to its wording, and `records` a record kind to how many are included
+    by default. It also takes the activities whose 自定类别 is in `named`, and the news examples
+    filed under `stories`.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -31,7 +33,7 @@ class SheetSection(BaseModel):
 
 
 class TotalParts(BaseModel):
-    """What a total is made of: its `main` parts, and the `small` ones that are told as the rest."""
+    """The codes of a total's parts: `main` ones, and `small` ones that are grouped as 其余."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -56,12 +58,12 @@ class SheetContents(BaseModel):
         return {code: words for one in self.sections for code, words in one.totals.items()}
 
     def told_with(self, code: str) -> set[str]:
-        """Return the code with those of all the parts that its line on a sheet tells."""
+        """Return a total's code and those of all parts listed with it on a fact sheet."""
         parts = self.parts.get(code)
         return {code}.union(*map(self.told_with, (*parts.main, *parts.small) if parts else ()))
 
     def sections_of(self, form: PaperOutline) -> list[SheetSection]:
-        """Return the sections that name the form, or else those of its scope."""
+        """Return the sections listed for this type of paper, or else those for its scope."""
         scope = "town" if form.scope == "county" else form.scope
         named = [section for section in self.sections if form.slug in section.forms]
         return named or [section for section in self.sections if section.scope == scope]

@@ -35,13 +35,16 @@ def figure_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
 
 
 def _earliest_day_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
-    """The day comes first, since the name may have the days of a condition."""
+    """Return the fact for a query whose value is a date; None if it has no value.
+
+    The date is written first, since the query's name may contain other dates.
+    """
     days = format_value(facts.assessed(figure.code).value)
     return Fact(key=figure.code, text=f"{days}：{figure.name}") if days else None
 
 
 def count_fact(citation: Citation, facts: ReportFacts) -> Fact | None:
-    """Return how many records a kind has; None if it has none, or not all are recorded."""
+    """Return the fact of how many records a `RecordKind` has; None if 0 or incomplete."""
     said = _words(f"{{{citation.kind}:count}}", facts)
     if not said:
         return None
@@ -67,9 +70,9 @@ def remainder_fact(key: str, facts: ReportFacts) -> Fact | None:
 
 
 def can_be_read_aloud(fact: Fact, facts: ReportFacts) -> bool:
-    """Whether a total belongs on a sheet: it has its own words, and is no zero or small bound.
+    """Whether a total goes on the fact sheet: it has a wording, and is not 0 or a weak bound.
 
-    The sum over those events that news items happen to tell would be heard as the year's.
+    A sum over only the events that news items report would be mistaken for the year's total.
     """
     total = fact.total
     if total is None or not total.value or not _own_words(fact.key, facts):
@@ -81,9 +84,9 @@ def can_be_read_aloud(fact: Fact, facts: ReportFacts) -> bool:
 
 
 def with_parts(totals: Sequence[Fact]) -> list[Fact]:
-    """Return the totals with each part inside the text of its whole.
+    """Return the totals with the facts on their parts merged into their text.
 
-    A writer who picks among separate facts tells some parts, and they do not add up.
+    Given separate facts, a writer would mention only some parts, which would not add up.
     """
     by_key, parts = {fact.key: fact for fact in totals}, contents().parts
     inside = {

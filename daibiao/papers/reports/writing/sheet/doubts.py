@@ -43,7 +43,7 @@ class DoubtfulWord:
 
 @dataclass(frozen=True)
 class DoubtfulSentence:
-    """A sentence that may tell of a household's troubles, and stays out unless it is kept."""
+    """A sentence that may reveal a household's troubles; omitted unless the clerk keeps it."""
 
     mark: str
     text: str
@@ -52,7 +52,7 @@ class DoubtfulSentence:
 
 @dataclass(frozen=True)
 class UnreadText:
-    """A news item that nobody has passed, as it would be printed with the preselected answers."""
+    """An unreviewed news item, as it would be printed with the default masking choices."""
 
     mark: str
     text: str
@@ -61,7 +61,7 @@ class UnreadText:
 
 @dataclass(frozen=True, kw_only=True)
 class MaskingAnswers:
-    """The submitted list: the ticked words, and the marks of ticked sentences and texts."""
+    """The submitted review form: words to mask, ids of sentences to omit and of items approved."""
 
     digest: str
     masked: Collection[str] = ()
@@ -70,9 +70,9 @@ class MaskingAnswers:
 
 
 def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) -> list[DoubtfulWord]:
-    """Return each possible name of the kept sentences once, ticked if any text would mask it.
+    """Return each possible name in the kept sentences once, masked if any text would mask it.
 
-    `with_asked` adds the sentences that have no answer yet, and so may still be kept.
+    `with_asked` adds the withheld sentences that the clerk has not decided on and may still keep.
     """
     words: dict[str, DoubtfulWord] = {}
     for news in texts:
@@ -110,7 +110,7 @@ def context_of(word: str, sentences: Iterable[str]) -> tuple[str, str]:
 def with_answers(
     corrections: MaskingChoices, news: ClearedNews, answers: Mapping[str, bool]
 ) -> MaskingChoices:
-    """Return the corrections with her answers on those words that the text has."""
+    """Return the masking choices updated with `answers` (word → mask it) for the text's names."""
     own = {name.text: answers[name.text] for name in news.names if name.text in answers}
     return replace(
         corrections,
@@ -120,14 +120,14 @@ def with_answers(
 
 
 def text_mark(note: RecordNote) -> str:
-    """Name the item in its present words, so that a tick on an old page releases no new ones."""
+    """Return a note's id with a digest of its text, so a stale form cannot approve changed text."""
     return f"{note.pk}#{note.material_digest[:MARK_LENGTH]}"
 
 
 class MaskingDoubts:
-    """What is unanswered in the news items that one paper of the office prints.
+    """The masking questions still open in the news items that one paper prints.
 
-    Raises TaggerUnavailable when it is read.
+    Reading it raises TaggerUnavailable if the name tagger is missing.
     """
 
     def __init__(self, town: Township, notes: Iterable[RecordNote]) -> None:
@@ -146,7 +146,7 @@ class MaskingDoubts:
 
     @cached_property
     def words(self) -> list[DoubtfulWord]:
-        """The words to ask about. A resident's name is masked without a question."""
+        """The possible names for the clerk to decide on; residents' names are always masked."""
         texts = [news for _, news in self.items]
         asked = {
             name.text
@@ -179,7 +179,7 @@ class MaskingDoubts:
 
     @cached_property
     def unread(self) -> list[UnreadText]:
-        """The items that nobody has passed; one that names somebody in need is not ticked."""
+        """The unreviewed items; each is preselected unless it names somebody in need."""
         answers = {word.text: word.is_masked for word in self.words}
         texts = []
         for note, news in (item for item in self.items if not item[0].is_released):
@@ -191,7 +191,7 @@ class MaskingDoubts:
 
     @property
     def digest(self) -> str:
-        """Changes with the texts and with what is asked about them."""
+        """A hash of the texts and open questions, used to detect a stale form."""
         asked = (
             *map(text_mark, self.notes),
             *(word.text for word in self.words),
@@ -201,9 +201,9 @@ class MaskingDoubts:
 
     @transaction.atomic
     def store(self, answers: MaskingAnswers, by: Author) -> None:
-        """Keep her answers with each item, and those on words for the town.
+        """Save the clerk's masking decisions with each item, and those on names for the town.
 
-        Raises NotAllowed, or Refused if the list has changed since it was shown.
+        Raises NotAllowed, or Refused if the questions have changed since they were shown.
         """
         if answers.digest != self.digest:
             raise Refused("这些文字刚有改动，没有保存。请看过现在的再确认。")
@@ -236,7 +236,7 @@ class MaskingDoubts:
         )
 
     def describe(self) -> list[str]:
-        """Return lines for a command, which cannot ask."""
+        """Return messages that summarise the open questions, for command-line output."""
         lines = []
         if self.words:
             listed = "、".join(word.text for word in self.words)

@@ -11,11 +11,11 @@ DECLINED = "-"
 
 @dataclass(frozen=True)
 class FactSheetEntry:
-    """What a number stands for. `digest` is of the fact as it was listed last.
+    """A numbered entry of the fact sheet for a chat model, with the clerk's choices on it.
 
-    `choice` is set once the clerk has added the fact or left it out. `case` is the digest of the
-    words that were chosen to go with it, or DECLINED if that was undone. `item` is the digest of
-    the news item that was left out with it.
+    `digest` is of the fact as it was last listed. `choice` is set once the clerk has added the fact
+    or left it out. `case` is the digest of the personal text chosen to go with it, or DECLINED if
+    that was undone. `item` is the digest of the news item that was left out with it.
     """
 
     number: int
@@ -40,9 +40,9 @@ def renumbered(
     offers: Sequence[OfferedFact],
     ticked: Collection[str] | None = None,
 ) -> list[FactSheetEntry]:
-    """Return the entries for today's offers; a fact that is new gets the next number.
+    """Return the fact sheet's entries updated to the current facts; new ones get new numbers.
 
-    `ticked` are the keys that the clerk wants on the sheet; without it her earlier choices hold.
+    `ticked` are the keys that the clerk wants on the sheet; with None, earlier choices apply.
     """
     by_key = {entry.key: replace(entry, is_sent=False) for entry in entries}
     for offer in offers:
@@ -66,7 +66,10 @@ def renumbered(
 def with_case_choices(
     entries: Sequence[FactSheetEntry], cases: Mapping[str, str]
 ) -> list[FactSheetEntry]:
-    """Return the entries with a new `case` for these keys; a chosen case joins the sheet."""
+    """Return the entries with the clerk's choices on sending each record's personal text.
+
+    `cases` maps a key to the text's digest, which also adds the fact to the sheet, or to DECLINED.
+    """
     by_key = {entry.key: entry for entry in entries}
     for key, case in cases.items():
         entry = by_key.get(key) or FactSheetEntry(len(by_key) + 1, key)

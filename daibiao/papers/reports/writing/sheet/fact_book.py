@@ -86,7 +86,10 @@ _INSPECTION_LABELS = _STORY_LABELS | {"problem": "代表发现", "action": "代�
 
 @dataclass(frozen=True)
 class RecordClauses:
-    """A record's line: a clause for each pattern, empty where it is not known, around its story."""
+    """A record's description: the clauses `before` and `after` its problem and result (`story`).
+
+    There is one clause for each template; it is "" if its values are unknown.
+    """
 
     before: tuple[str, ...]
     story: str
@@ -98,7 +101,7 @@ class RecordClauses:
 
 
 class FactBook:
-    """The facts of one paper, each worded on first use."""
+    """Looks up one paper's facts (totals, records, news items) by key, as cached text."""
 
     def __init__(self, facts: ReportFacts) -> None:
         self.facts = facts
@@ -115,12 +118,12 @@ class FactBook:
 
     @cached_property
     def setting(self) -> Fact:
-        """Whose paper it is and on which period; every sentence may say that."""
+        """The fact that states the paper's place, period and session; any sentence may use it."""
         return self._setting(_SESSION)
 
     @cached_property
     def setting_without_session(self) -> Fact:
-        """The same for a paper that is not read to the congress."""
+        """The fact that states the place, period and chair, for a paper not read at a session."""
         return self._setting(f"{{$place}}人大主席是{_SPEAKER}")
 
     def _setting(self, of_a_year: str) -> Fact:
@@ -145,13 +148,13 @@ class FactBook:
         self.facts.load_cited([*citations, *map(_in_widest_kind, citations)])
 
     def facts_of(self, keys: Iterable[str]) -> tuple[Fact, ...]:
-        """Return the facts that exist, each once. A news item stands for its record too."""
+        """Return the existing facts for these keys, each once; a news item replaces its record."""
         found = {fact.key: fact for fact in map(self.fact, keys) if fact}
         whole = {key.replace(f".{NEWS}@", f".{WHOLE}@") for key in found if f".{NEWS}@" in key}
         return tuple(fact for key, fact in found.items() if key not in whole)
 
     def fact(self, key: str) -> Fact | None:
-        """Return None if the record is gone, or may no longer be told."""
+        """Return the fact with this key; None if its record is gone or may not be quoted."""
         if key.startswith(TYPED):  # these change while the other facts are kept
             return self.facts.typed.get(key, (None, ""))[0]
         if key not in self._by_key:
@@ -172,9 +175,9 @@ class FactBook:
         return self._record(citation) if citation else None
 
     def held_words(self, record: CitableRecord) -> str:
-        """Return the words that the record's fact lacks for somebody's sake, names included.
+        """Return the record's text that was left out of its fact for privacy, unmasked.
 
-        A matter whose fact tells no story has its own texts here.
+        For a matter whose fact quotes no problem or result, return the matter's original texts.
         """
         facts = self.facts
         texts = [*self._doubted.get(record, ()), *facts.withheld.get(record, ())]
@@ -192,7 +195,7 @@ class FactBook:
         return "。".join(map(_one_line, dict.fromkeys(whole)))
 
     def lost_words(self) -> list[str]:
-        """Return the held words of the records that were read, and have no fact without them."""
+        """Return the withheld text of each record that has no fact at all without it."""
         records = dict.fromkeys([*self._doubted, *self.facts.withheld])
         return [self.held_words(one) for one in records if self.fact(self.key_of(one)) is None]
 
@@ -216,7 +219,7 @@ class FactBook:
         return self._news(record) if citation.detail == NEWS else self._line(record)
 
     def _record(self, citation: Citation) -> CitableRecord | None:
-        """A note stands for the record that it is about."""
+        """Return the record that a citation refers to, resolving a note to its record, or None."""
         record = next(iter(self.facts.cited_records(_in_widest_kind(citation))), None)
         if record and record.address[0] == UNSORTED_NEWS and not record.row.material:
             notes = self.facts.notes.values()  # it has been recorded since
@@ -257,14 +260,14 @@ class FactBook:
         )
 
     def town_of(self, record: CitableRecord) -> Township | None:
-        """Return the town of a record in a county's paper; a town's own paper needs none."""
+        """Return a record's town in a county's paper; None in a town's paper."""
         holder = getattr(record.row, "event", record.row)
         return None if self.facts.scope.town else getattr(holder, "township", None)
 
     def clauses(self, record: CitableRecord, screen: Screen | None = None) -> RecordClauses:
-        """Word a record's line. `screen` gets each quoted detail, and may change or drop it.
+        """Return the clauses that describe a record; `screen` may change or drop each detail.
 
-        Without one, a clause with doubtful words is left out, and kept for `held_words`.
+        Without `screen`, a clause that may expose somebody is left out, and kept for `held_words`.
         """
         wording = self._wording(record)
         renderer = PatternRenderer(self.facts, case=record, screen=screen)
@@ -317,7 +320,7 @@ class FactBook:
         return plain_text(pieces)
 
     def _story(self, record: CitableRecord) -> list[str]:
-        """Return the parts that a paper may tell; none if one of them is somebody's own affair."""
+        """Return labelled lines on a record's problem, action and result; [] if any is private."""
         note = self.facts.notes.get(record.address)
         is_matter = "story_problem" in KINDS[record.kind].details
         if not (is_matter or note):
@@ -364,7 +367,10 @@ class FactBook:
         return _one_line(UntaggedNews.of(note, self.facts.residents).text)
 
     def date_of_item(self, note: RecordNote) -> str:
-        """Return the date in the file name of a waiting item. The rest of that name stays here."""
+        """Return the date in the file name of a news item that is not recorded yet, or "".
+
+        The rest of the file name is never sent out.
+        """
         is_waiting = note.book == UNSORTED_NEWS
         return date_in_name(self._file_names.get(note.row, "")) if is_waiting else ""
 
@@ -380,14 +386,15 @@ class FactBook:
         return self._news_items[note.pk]
 
     def cleared(self, note: RecordNote) -> str:
-        """Return the cleared text of a news item in one line."""
+        """Return the redacted text of a note's news item, joined into one line."""
         return _one_line(self.news_of(note).text)
 
     def exposes(self, text: str) -> bool:
-        """Whether the words may name a resident, give a number or tell a household's hardship.
+        """Whether a text may name a resident, give a personal number or reveal a hardship.
 
-        Such words stay out of a fact, which every reader of a check may see, and are offered as a
-        case with a warning. Words that pass are not thereby free to leave: see `outgoing.py`.
+        Such text stays out of a fact, which every reader of a check may see, and is offered for
+        sending only with a warning. Other text is not automatically safe to send: see
+        `outgoing.py`.
         """
         return bool(self.facts.residents.find(text)) or may_expose_someone(text)
 
@@ -403,7 +410,10 @@ def _citation(key: str) -> Citation | None:
 
 
 def _in_widest_kind(citation: Citation) -> Citation:
-    """A solved suggestion that was reopened is still a suggestion, with another state."""
+    """Return the citation under its register's broadest `RecordKind`.
+
+    A solved suggestion that was reopened is then still found, as a suggestion.
+    """
     kind = _WIDEST_KINDS.get(KINDS[citation.kind].register_slug)
     return (
         Citation(kind, citation.detail, citation.key)

@@ -25,10 +25,10 @@ from daibiao.records.matters.models import Opinion, Suggestion
 
 
 def held_texts(book: FactBook) -> RepeatFinder:
-    """Return the personal texts of any year, and what the news items hold back.
+    """Return a finder for the records' personal texts of any year and withheld news text.
 
-    A few of a resident's words give them away. The office's own wording, such as a plan or a
-    finding, is held only where it seems to tell of a private matter, and only a longer copy counts.
+    A few words of a resident's text count as a match. The office's own wording, such as a plan or a
+    finding, is included only if it seems private, and only a longer copy of it matches.
     """
     facts, held = book.facts, RepeatFinder()
     towns = [*facts.scope.towns.values_list("pk", flat=True)]

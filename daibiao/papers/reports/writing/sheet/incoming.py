@@ -51,7 +51,7 @@ _PASTE_AGAIN = "正文没有改动。"
 
 
 class UnusableAnswer(Refused):
-    """The answer cannot become a paper; the message says what to do."""
+    """A chat model's reply cannot be used as a paper; the message says what to do."""
 
 
 @dataclass
@@ -63,7 +63,10 @@ class _Sentence:
 
 @dataclass(frozen=True)
 class IncomingLine:
-    """A paragraph without its marks. `cited` has the sheet's numbers for each of its sentences."""
+    """A paragraph of pasted text without its citation marks (［12］).
+
+    `cited` has the fact numbers that each of its sentences cited.
+    """
 
     text: str
     kind: str = BODY
@@ -73,7 +76,10 @@ class IncomingLine:
 
 
 def parse_lines(text: str) -> list[IncomingLine]:
-    """Return the lines of the text. Raises UnusableAnswer if it is empty, too long or a request."""
+    """Parse a chat model's reply or pasted text into paragraphs with their citations.
+
+    Raises UnusableAnswer if it is empty, too long, or the request rather than the reply.
+    """
     parsed = _lines(text)
     texts = ["".join(sentence.text for sentence in line) for line in parsed]
     marked = [any(sentence.has_mark for sentence in line) for line in parsed]
@@ -96,7 +102,7 @@ def parse_lines(text: str) -> list[IncomingLine]:
 
 
 def parse_lines_with_notes(text: str) -> list[IncomingLine]:
-    """Return the lines of a text in which [1] is a note's number, and stays. Raises the same."""
+    """Like `parse_lines`, but keep [1] as a footnote number. Raises UnusableAnswer."""
     shielded = _NOTE_NUMBER.sub(lambda number: number[0].translate(_SHIELD), text)
     return [replace(line, text=line.text.translate(_UNSHIELD)) for line in parse_lines(shielded)]
 
@@ -114,7 +120,7 @@ def doubt_about_ending(lines: Sequence[IncomingLine]) -> str:
 def cited_facts(
     numbers: Sequence[int], entries: Mapping[int, FactSheetEntry]
 ) -> tuple[tuple[str, str], ...]:
-    """Return the key and digest of each cited fact; a number that is on no sheet stays visible."""
+    """Return (key, digest) for each cited fact number; one not on the sheet gets `unknown.N`."""
     found = (
         entries.get(number, FactSheetEntry(number, f"{UNKNOWN_NUMBER}{number}"))
         for number in numbers
@@ -123,13 +129,13 @@ def cited_facts(
 
 
 def bare_words(text: str) -> str:
-    """Return what stays of a paragraph on its way through a chat or a file, to compare it by."""
+    """Return a paragraph without markup, marks and spaces, to compare it with a returned copy."""
     words = _MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
     return "".join(words.translate(_TOKEN_SIGNS).split())
 
 
 def cites_facts(text: str) -> bool:
-    """Whether the text has the marks of an answer, which no paper may print."""
+    """Whether a text has enough citation marks (［12］) to be a raw reply of a chat model."""
     return sum(bool(match[1]) for match in _MARK.finditer(text)) >= MIN_MARKS_OF_AN_ANSWER
 
 
@@ -139,7 +145,7 @@ def without_citations(text: str, *, unless_in: str = "") -> str:
 
 
 def without_marks(words: str) -> str:
-    """Return a line of a paper without marks, and without the signs that the editor reads."""
+    """Return a line without markup, citation marks, review marks and the editor's 【#】 syntax."""
     bare = without_citations(without_markup(words))
     bare = MARKS.sub("", bare)
     return bare.translate(_TOKEN_SIGNS) if "#" in bare else bare
@@ -174,12 +180,12 @@ def _lines(answer: str) -> list[list[_Sentence]]:
 
 
 def _closed_up(line: str) -> str:
-    """Some chats set numbers off by spaces, which no paper does: 5 月 12 日."""
+    """Remove the spaces that some chat models put around numbers: 5 月 12 日 → 5月12日."""
     return _SPACE_AT_NUMBER.sub("", line)
 
 
 def _sentences(line: str, previous: _Sentence | None) -> list[_Sentence]:
-    """A mark belongs to the sentence in which it stands, or that ends just before it."""
+    """Split a line into sentences, each with the fact numbers cited in it or right after it."""
     marks: list[tuple[int, str]] = []
     text, at = "", 0
     for match in _MARK.finditer(line):
@@ -217,7 +223,7 @@ def _numbers(inside: str) -> Iterator[int]:
 
 
 def _share_within_quotations(sentences: Sequence[_Sentence]) -> None:
-    """A quotation of several sentences has one mark, at its end."""
+    """Copy the citations at the end of a multi-sentence quotation to its earlier sentences."""
     waiting: list[_Sentence] = []
     depth = 0
     for sentence in sentences:
@@ -229,7 +235,7 @@ def _share_within_quotations(sentences: Sequence[_Sentence]) -> None:
 
 
 def _kinds(lines: Sequence[Sequence[_Sentence]]) -> list[str]:
-    """Only a line that cites nothing and is no sentence can be a title or a signature."""
+    """Return each line's paragraph style; titles and signatures cannot be full sentences."""
     texts = ["".join(sentence.text for sentence in line) for line in lines]
     kinds = []
     for line, text, role in zip(lines, texts, classify_lines(texts) if texts else [], strict=True):

@@ -12,9 +12,9 @@ from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 
 
 def with_items_left_out(entries: Sequence[FactSheetEntry], book: FactBook) -> list[FactSheetEntry]:
-    """Return the entries with each unticked item known by its text, and unticked under today's key.
+    """Return the entries with deselected news items still deselected after their key changed.
 
-    A choice that the clerk has made under today's key stays.
+    Items are recognised by the digest of their text. A choice made under the new key is kept.
     """
     by_key = {entry.key: _with_item(entry, book) for entry in entries}
     left_out = {entry.item for entry in by_key.values() if entry.item and entry.choice is False}

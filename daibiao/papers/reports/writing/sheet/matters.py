@@ -26,9 +26,9 @@ FINISHED_PERCENT = 100
 
 @dataclass(frozen=True)
 class MatterWording:
-    """The patterns of a record's line before its story and after it.
+    """The templates of the clauses `before` and `after` a record's problem and result.
 
-    `reply` is a unit's own word on a matter that is not solved and has no story.
+    `reply` is the handling unit's reply, used for an unsolved matter that has no such text.
     """
 
     before: tuple[str, ...]
@@ -140,7 +140,7 @@ def _project(record: CitableRecord, facts: ReportFacts) -> MatterWording:
 def with_follow_ups(
     line: tuple[str, ...], source: CitableRecord, facts: ReportFacts
 ) -> MatterWording:
-    """Return a source's line with what was handed over and what came of it."""
+    """Return a record's templates with clauses added on its follow-up tasks and their results."""
     course = (
         "[{handed_month}]交[{handed_to}]研究处理{handed}项",
         "已销号{mended}项",

@@ -48,10 +48,11 @@ _CLAUSE = lazy_re(r"(?:[一二三四五六七八九十]是)?(\w+)")
 
 
 class OutgoingFilter:
-    """What may leave under a sheet's `entries`. With None there is no sheet, and no case leaves.
+    """Redacts the facts and sentences that are sent to a chat model.
 
-    `also_chosen` are keys of cases for this once. Give the `draft` and its `notes` when sentences
-    of it are sent: they say which record each quoted piece is of.
+    `entries` are the clerk's choices on the fact sheet; with None, no record's personal text is
+    sent. `also_chosen` are keys of personal texts allowed for this request only. Give the `draft`
+    and its `notes` when sentences of it are sent: they say which record each quoted piece is from.
     """
 
     def __init__(
@@ -73,14 +74,14 @@ class OutgoingFilter:
         self._readings: dict[str, ClearedNews] = {}
 
     def with_draft(self, draft: Draft, notes: Sequence[MarginNote] = ()) -> OutgoingFilter:
-        """Return the same gate for the sentences of this draft."""
+        """Return a filter with the same choices, for the sentences of this draft."""
         entries = self._entries if self._has_sheet else None
         return OutgoingFilter(self.book, entries, self._also_chosen, draft, notes)
 
     def with_choices(
         self, entries: Iterable[FactSheetEntry], also_chosen: Collection[str]
     ) -> OutgoingFilter:
-        """Return a gate for other choices, which need not word the same records again."""
+        """Return a filter with other choices that reuses the cached record descriptions."""
         gate = OutgoingFilter(self.book, entries, also_chosen, self._draft, self._notes)
         gate.lines = self.lines
         return gate
@@ -92,14 +93,15 @@ class OutgoingFilter:
     # Facts.
 
     def fact_text(self, fact: Fact) -> str | None:
-        """Return the fact as a request may have it; None if nothing of it may leave."""
+        """Return a fact's redacted text for a chat model; None if none of it may be sent."""
         return None if self.is_unticked(fact.key) else self.text_of(fact) or None
 
     def text_for_links(self, fact: Fact, paper: str, *, with_case: bool) -> str | None:
-        """Return the fact with its values, as it may leave beside the cleared text of a `paper`.
+        """Return a fact's redacted text and values, for a request to link a `paper`'s numbers.
 
-        `with_case` is the clerk's choice for this one request. A case that stays behind still gives
-        its numbers with their units, or no number of the paper could be linked to them.
+        None if nothing may be sent. `with_case` includes the record's personal text for this
+        request. Without it, that text's numbers and units are still given, so that they can be
+        linked.
         """
         if self.is_unticked(fact.key):
             return None
@@ -117,7 +119,7 @@ class OutgoingFilter:
         return f"{text}（{'，'.join(values)}）" if values else text
 
     def text_of(self, fact: Fact) -> str:
-        """Return what would leave of the fact if it were ticked. For a request, use `fact_text`."""
+        """Return a fact's redacted text even if it is deselected; requests use `fact_text`."""
         if fact.address is None:  # on a sheet, a whole has its parts in its text
             return self._word(fact)
         if fact.key not in self._texts:
@@ -134,7 +136,7 @@ class OutgoingFilter:
         return self.lines.case(record, fact.key) if record else None
 
     def is_chosen(self, case: OutgoingCase) -> bool:
-        """A choice holds for the words that the clerk saw, and lapses when they change."""
+        """Whether the clerk allowed a record's personal text to be sent, in its current words."""
         key = _record_key(case.key)
         choices = {entry.case for entry in self._by_record.get(key, ())}
         if not self._has_sheet or self.is_unticked(key):
@@ -171,11 +173,11 @@ class OutgoingFilter:
     # Sentences.
 
     def clear(self, text: str) -> str:
-        """Return a sentence or an instruction without people, numbers and what is held back."""
+        """Return a text without residents' names, personal numbers and withheld record text."""
         return self.without_people(_left_out(text, self.held_spans(text)), text)
 
     def clear_reviewed(self, text: str) -> str:
-        """Like `clear`, for a text on whose names and sentences the clerk has answered."""
+        """Like `clear`, for a text whose names and sentences the clerk has already reviewed."""
         text = _left_out(text, merge_spans(self._held.spans(text)))
         return self.book.facts.outsider.clear(without_numbers(text))
 
@@ -185,7 +187,7 @@ class OutgoingFilter:
         return self._read(original).mask(self._paper.mask(text))
 
     def doubtful_names(self, text: str) -> set[str]:
-        """Return the possible names of the text and of the draft that the clerk has not cleared."""
+        """Return the possible names in the text or draft that the clerk has not unmasked."""
         return {one.text for one in (*self._paper.names, *self._read(text).names) if one.is_held}
 
     def held_spans(self, text: str) -> list[Span]:
@@ -194,7 +196,7 @@ class OutgoingFilter:
         return merge_spans([*quoted, *self._private_clauses(text)])
 
     def _private_clauses(self, text: str) -> Iterator[Span]:
-        """All of a sentence on one household is private; of any other, the clause that tells."""
+        """Yield the spans of private clauses; a sentence on one household is private in full."""
         for sentence in (one for one in self._read(text).sentences if one.is_held):
             words, at = sentence.text, self._read(text).original.find(sentence.text)
             names = self.doubtful_names(text)
@@ -212,7 +214,7 @@ class OutgoingFilter:
 
     @cached_property
     def _paper(self) -> ClearedNews:
-        """A name that is recognised once is masked throughout."""
+        """The redaction of the whole draft, so that a name found once is masked throughout."""
         return self._read(self._draft.text)
 
     def clear_pieces(self, pieces: Sequence[Piece]) -> str:
@@ -221,7 +223,7 @@ class OutgoingFilter:
 
     @cached_property
     def _held_in_draft(self) -> dict[str, list[Span]]:
-        """The held words of each sentence of the draft, by its text."""
+        """Map each sentence of the draft to the spans in it that must not be sent."""
         sentences = sentences_of(self._draft)
         self.book.load(chip.code for one in sentences for chip in one.chips if chip.cites_record)
         notes = {note.identity: note for note in self._notes if note.kind == NoteKind.OWN}
@@ -252,7 +254,10 @@ class OutgoingFilter:
             at += len(piece_text(piece))
 
     def _held_of_chip(self, chip: Chip) -> list[Span]:
-        """A chip keeps the words that it quoted, whatever its record says today."""
+        """Return the spans of a linked value's text that must not be sent.
+
+        It checks the text as it was quoted, whatever the record says today.
+        """
         facts = self.book.facts
         if quoting_of(chip.code) is QuotingKind.VALUE or chip.text in facts.public_names:
             return []
@@ -291,7 +296,7 @@ class OutgoingFilter:
 
     @cached_property
     def _leaving_anyway(self) -> str:
-        """Words such as a unit's name or a chosen case, which are therefore no secret."""
+        """All text that is public or already sent, and so need not be withheld elsewhere."""
         book = self.book
         titles = filter(self.lines.is_public_title, self._titles - self._visits)
         book.load(self.sent_keys)
@@ -308,14 +313,17 @@ class OutgoingFilter:
 
 
 def _label(in_file_name: str, recorded: str) -> str:
-    """An item may say only 近日, so its label has the day of its record or its file's name."""
+    """Return the prefix of a news item, with its recorded date or its file name's date.
+
+    The item itself may say only 近日.
+    """
     dated = f"文件名里的日期是{in_file_name}；" if in_file_name else ""
     dated = f"登记的日期是{recorded}；" if recorded else dated
     return f"信息稿（{dated}“将”是当时的打算）："
 
 
 def _numbers_in(words: str, year: int) -> list[str]:
-    """Return each amount that has a unit, as it is written; a day is none."""
+    """Return each amount that has a unit, as it is written; dates are skipped."""
     text = without_numbers(words)
     text = blanked(text, [(time.start, time.end) for time in find_time_mentions(text, year)])
     amounts = (one for one in find_amounts(text) if one.unit and not one.is_in_words)
@@ -327,5 +335,5 @@ def _left_out(text: str, spans: Iterable[Span]) -> str:
 
 
 def _record_key(key: str) -> str:
-    """A record and its news item are one fact."""
+    """Return a news item's key as the key of its record; any other key unchanged."""
     return key.replace(f".{NEWS}@", f".{WHOLE}@")

@@ -22,7 +22,10 @@ BORROWED_LABEL = "借来的模板的提纲"
 
 @dataclass(frozen=True)
 class PastReport:
-    """`text` is as it was written. It leaves only if it `is_ticked`, with her `corrections`."""
+    """An earlier report that may be sent to a chat model as an example of structure and style.
+
+    `text` is unredacted. It is sent only if `is_ticked`, masked with the clerk's `corrections`.
+    """
 
     text: str
     label: str
@@ -40,12 +43,15 @@ class PastReport:
         return ClearedNews(self.text, outgoing.book.facts.residents, self.corrections)
 
     def cleared(self, outgoing: OutgoingFilter) -> list[str]:
-        """Return its lines without names, households' affairs and the words that are held back."""
+        """Return the report's lines without names, private matters and withheld record text."""
         return [*map(outgoing.clear_reviewed, self.news(outgoing).text.splitlines())]
 
 
 def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:
-    """Return what a sheet stores of the chosen report: no text, so nothing outlives an erasure."""
+    """Return the dict by which a fact sheet refers to an earlier report: its digest.
+
+    No text is stored, so that nothing outlives the erasure of personal data.
+    """
     return {"digest": digest_of(text)} | ({"is_borrowed": True} if is_borrowed else {})
 
 

@@ -31,7 +31,7 @@ _CLOSING_DAYS = {"opinion": "resulted_on", "suggestion": "concluded_on", "projec
 
 
 class PeriodFacts:
-    """The setting, the clerk's answers, every known total and the records, read when iterated."""
+    """Lazily iterates over all facts of a period: setting, typed facts, totals and records."""
 
     def __init__(self, book: FactBook) -> None:
         self._book = book
@@ -49,7 +49,7 @@ class PeriodFacts:
             yield from book.facts_of(book.key_of(item, NEWS) for item in unrecorded_items(facts))
 
     def completed(self, fact: Fact) -> Fact | None:
-        """Return a total or the setting as it is among these, with its columns; None for others."""
+        """Return a total or the setting with its other names filled in; None for other facts."""
         if fact.key == SETTING:
             return self._setting if fact == self._setting else fact
         if fact.total is None:
@@ -70,14 +70,14 @@ class PeriodFacts:
 
     @cached_property
     def _usual_totals(self) -> list[str]:
-        """Those that a paper of the scope tells even if they are 0."""
+        """The codes of the totals that a paper of this scope states even if they are 0."""
         slug, subject = self._book.facts.scope.register_slug, self._book.facts.scope.subject
         scope = {"": "town", DEPUTY: "deputy"}.get(slug, "" if subject else "event")
         return [code for one in contents().sections if one.scope == scope for code in one.totals]
 
     @cached_property
     def _total_keys(self) -> list[str]:
-        """In a paper on one deputy, group, home or event, no total is the town's."""
+        """The codes of all totals to list; a paper on one subject gets none of the town's."""
         scope, codes = self._book.facts.scope, [*contents().other_names, *BY_CODE]
         if subject := scope.subject:
             codes = [*filter(None, (of_subject(code, subject) for code in codes))]
@@ -88,7 +88,7 @@ class PeriodFacts:
         return frozenset(self._total_keys)
 
     def _total(self, fact: Fact) -> Fact | None:
-        """Return a total with its other names; None if it is not worth telling."""
+        """Return a total with its other names; None if it is 0 and not a usual total."""
         if not (fact.total and (fact.total.value or fact.key in self._usual_totals)):
             return None
         code = without_subject(fact.key)
@@ -105,9 +105,9 @@ def _kinds() -> list[str]:
 
 
 def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
-    """Return the news items that bear on a paper beside its own records.
+    """Return the news items that matter to a paper although they are not among its records.
 
-    Those are the items that name its deputy, or those that wait for their kind or day.
+    Those are the items that name its deputy, or those that still lack a category or a date.
     """
     notes = facts.items_on_deputy
     if not facts.scope.register_slug:
@@ -116,7 +116,7 @@ def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
 
 
 def _word_records(records: Sequence[CitableRecord], facts: ReportFacts) -> Iterator[Fact | None]:
-    """Yield the fact of each record of one kind; None for one that may not be told."""
+    """Yield the fact of each record of one `RecordKind`; None if it may not be quoted."""
     book, register = FactBook(facts), BY_SLUG[KINDS[records[0].kind].register_slug]
     facts.remember(records)
     book.load(map(book.key_of, records))
@@ -166,7 +166,7 @@ def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
 
 
 def _matter_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
-    """Yield what a matter was about, and its result under the day on which it was closed."""
+    """Yield a matter's problem, its result and its closing date, as texts to check against."""
     if record.kind not in _CLOSING_DAYS:
         return
     facts, result = book.facts, ""

@@ -35,10 +35,11 @@ _ONE_HOUSEHOLD = (
 
 
 def leave_out_private(original: str, masked: str) -> str:
-    """Return `masked`, the `original` at the same length, without its private clauses.
+    """Return `masked` with its private clauses replaced by （略）.
 
-    The rest of such a sentence goes too, since it goes on about the same person in words that no
-    list knows. A clause with a masked number goes alone.
+    `original` is the same text before masking, at the same length. The rest of such a sentence goes
+    too, since it goes on about the same person in words that no list knows. A clause with a masked
+    number goes alone.
     """
 
     def shorten(sentence: re.Match[str]) -> str:

@@ -18,7 +18,7 @@ from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 
 class _NoticeText(PublicText):
-    """A name beside a post stays, and so does a guess that reads as an ordinary word."""
+    """Masks names in an office's notice, except officials' and likely ordinary words."""
 
     def _name(self, name: str, doubt: str) -> NewsPassage:
         passage = super()._name(name, doubt)
@@ -26,7 +26,7 @@ class _NoticeText(PublicText):
 
 
 class PublicGate:
-    """Clears the texts of one town. It reads the records once, when the first text comes."""
+    """Redacts one town's texts for public pages; it loads the records once, on first use."""
 
     def __init__(self, town: Township) -> None:
         self._town = town
@@ -48,7 +48,7 @@ class PublicGate:
         return self._clear(text, _NoticeText, ())
 
     def _clear(self, text: str, reading: type[PublicText], phones: Collection[NumberKind]) -> str:
-        """While names cannot be recognised, all of the text is left out."""
+        """Return the redacted text; only （略） if the name tagger is unavailable."""
         if not text.strip():
             return text
         if not is_tagger_available():

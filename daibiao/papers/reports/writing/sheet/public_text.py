@@ -23,14 +23,14 @@ from daibiao.text.prose.segmentation import SENTENCE
 
 
 class PublicText(ClearedNews):
-    """A name that is recognised once is masked throughout. Raises TaggerUnavailable when read."""
+    """Masks possible names throughout a text for the public. Raises TaggerUnavailable when read."""
 
     def __init__(self, text: str, residents: ResidentNames) -> None:
         # Line breaks would be closed up, and a name would run into the next paragraph.
         super().__init__(text.replace("\n", "。"), residents)
 
     def _name(self, name: str, doubt: str) -> NewsPassage:
-        """A paper has no corrections of its own, so the town's answer settles any unsure guess."""
+        """Return whether to mask a name; the town's decision to show it overrides a mere guess."""
         passage = super()._name(name, doubt)
         if name in self._residents.people.shown_words and not passage.is_resident:
             return replace(passage, is_held=False, is_answered=True)
@@ -53,7 +53,7 @@ class PublicText(ClearedNews):
 
     @cached_property
     def words(self) -> list[DoubtfulWord]:
-        """The words that the clerk may clear, or has cleared. A resident's name is not one."""
+        """The possible names that the clerk may unmask or has unmasked; never a resident's."""
         sentences = SENTENCE.findall(self.original)
         return [
             DoubtfulWord(one.text, *context_of(one.text, sentences), one.is_held, one.is_answered)
@@ -64,9 +64,9 @@ class PublicText(ClearedNews):
     def store_answers(
         self, *, town: Township, listed: Collection[str], masked: Collection[str], by: Author
     ) -> None:
-        """Store for the town the changed ticks of the `listed` words. Raises NotAllowed.
+        """Save for the town each of the `listed` words whose mask changed. Raises NotAllowed.
 
-        A tick that was merely left is no answer, or every false guess would become a known name.
+        An unchanged checkbox is not saved, or every false guess would become a known name.
         """
         answers = {
             word.text: not word.is_masked

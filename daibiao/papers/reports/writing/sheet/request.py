@@ -68,10 +68,10 @@ class NumberedFact:
 
 @dataclass(frozen=True)
 class WritingBrief:
-    """What a model is asked to write. `draft` is the offline draft, which gives the first lines.
+    """What a chat model is asked to write. `draft` is the offline draft, for the first lines.
 
-    `line` is what the clerk wrote in place of the form's usual line, and `told` whatever else she
-    wants the model to know. `past` is an earlier report that she has ticked.
+    `line` is the clerk's replacement for the standard one-line description, and `told` any further
+    instructions. `past` is an earlier report that the clerk chose to include.
     """
 
     form: PaperOutline
@@ -85,7 +85,7 @@ class WritingBrief:
 def request_text(
     commission: WritingBrief, facts: Sequence[NumberedFact], outgoing: OutgoingFilter
 ) -> str:
-    """Return all that leaves the office."""
+    """Return the full redacted prompt that asks a chat model to write the paper."""
     form, book = commission.form, outgoing.book
     scope, length = book.facts.scope, commission.length
     if is_described(form):  # typed words are not reworded for the kind of office
@@ -124,9 +124,9 @@ def usual_line(
     book: FactBook,
     more: int = 0,
 ) -> str:
-    """Return the line for a kind of paper: its name and length, who gives it to whom, its parts.
+    """Return the standard one-line description of a paper: name, length, audience and parts.
 
-    `more` is the length of material that is about to join the facts.
+    `more` is the length of material that is about to be added to the facts.
     """
     size = _size(form, length, facts, more)
     wording = book.facts.scope.wording
@@ -138,7 +138,7 @@ def usual_line(
 
 
 def day_of_speech(form: PaperOutline, line: str) -> str:
-    """Return the day on which the clerk's line says that the paper is read at a session, or ""."""
+    """Return the date on which a paper's description says it is read at a session, or ""."""
     match = _READ_ON.search(line) if form.slug in _READ_AT_A_SESSION else None
     days = read_text(match[1]).days if match else []
     return match[1] if match and days else ""
@@ -147,7 +147,10 @@ def day_of_speech(form: PaperOutline, line: str) -> str:
 def _size(
     form: PaperOutline, length: ParagraphLength, facts: Sequence[NumberedFact], more: int = 0
 ) -> int:
-    """A model that is asked for more than the facts hold fills the rest with its own."""
+    """Return the number of characters to ask for, reduced if the facts are few.
+
+    A chat model that is asked for more than the facts support invents the rest.
+    """
     usual = _CHARS_BY_FORM.get(form.slug, _USUAL_CHARS[form.scope])
     wanted = usual * _LENGTH_FACTORS[length]
     given = more + sum(len(numbered.fact.text) for numbered in facts)
@@ -155,7 +158,7 @@ def _size(
 
 
 def _first_lines(commission: WritingBrief, outgoing: OutgoingFilter) -> list[str]:
-    """Return the title, the occasion and the greeting. A bulletin's title is the writer's own."""
+    """Return the title, occasion and greeting for the prompt; [] if the model writes them."""
     paragraphs = commission.draft.paragraphs[: table_start(commission.draft)]
     head = [outgoing.clear_pieces(p.pieces) for p in paragraphs if p.kind in _HEAD_KINDS]
     if not head or commission.form.slug == "bulletin" or is_described(commission.form):
@@ -164,7 +167,10 @@ def _first_lines(commission: WritingBrief, outgoing: OutgoingFilter) -> list[str
 
 
 def _customary_opening(commission: WritingBrief, book: FactBook) -> Iterator[str]:
-    """A model that keeps to the facts leaves out the guiding ideas and the county's guidance."""
+    """Yield the offline draft's stock opening sentence as a hint for the prompt.
+
+    A chat model that keeps to the facts would omit the guiding ideas and the county's guidance.
+    """
     for paragraph in commission.draft.paragraphs:
         for slot, pieces in slotted_sentences(paragraph):
             if slot == _OPENING_SLOT and not book.exposes(plain_text(pieces)):

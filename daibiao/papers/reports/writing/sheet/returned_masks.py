@@ -12,7 +12,7 @@ _MASK = lazy_re(r"\w?某某|（略）|（号码）")
 
 
 def mask_problems(sentence: str, facts: Iterable[Fact]) -> Iterator[SentenceProblem]:
-    """Yield an error for each mask, unless the original of one of the facts is written so."""
+    """Yield an error for each 某某, （略） or （号码） in a sentence, unless a source has it."""
     originals = "\n".join(fact.source or fact.text for fact in facts)
     for mask in _MASK.finditer(sentence):
         if mask[0] not in originals:

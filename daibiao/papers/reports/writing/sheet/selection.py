@@ -57,9 +57,10 @@ class OfferedFact:
 def offers_for(
     form: PaperOutline, offline: Draft, book: FactBook, *, with_others: bool = False
 ) -> list[OfferedFact]:
-    """Return the facts in the order of a sheet; `with_others`, also those that the clerk may add.
+    """Return the candidate facts for a paper's fact sheet in order, marking those that fit.
 
-    What the `offline` draft tells is on the sheet too.
+    Records that the `offline` draft cites are included. `with_others` adds the facts that the clerk
+    may select by hand.
     """
     sections = contents().sections_of(form)
     if form.scope == "event" and not book.facts.scope.register_slug:
@@ -91,7 +92,10 @@ def _address_of_item(item: CitableRecord) -> tuple[str, int]:
 
 
 class _Chooser:
-    """`subject` is the clerk's line on a described paper; what bears on it is taken first."""
+    """Picks the facts for each section of a fact sheet, preferring those related to `subject`.
+
+    `subject` is the clerk's one-line description of the paper, if there is one.
+    """
 
     def __init__(self, offline: Draft, book: FactBook, subject: str, *, with_others: bool) -> None:
         self._words = key_words(subject)

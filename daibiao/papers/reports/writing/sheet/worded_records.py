@@ -54,7 +54,7 @@ class _WordedKind:
 
 @dataclass(frozen=True)
 class _Worded:
-    """The records as they were worded after `last_write`, and what else that rested on.
+    """The cached facts of all records as of `last_write`, with the inputs they depend on.
 
     `searched` are the texts in which the names of residents were looked for.
     """
@@ -99,7 +99,7 @@ class _Changes:
 
 
 def worded_records(facts: ReportFacts, kinds: Iterable[str], word: WordRecords) -> list[Fact]:
-    """Return the facts of the records of these kinds. `word` is given those that are not kept."""
+    """Return the facts of all records of these kinds, calling `word` only for uncached ones."""
     setting, notes = _setting_of(facts), _notes_of(facts)
     earlier: _Worded | None = facts.kept.get(_KEPT)
     changes = (
@@ -122,7 +122,7 @@ def worded_records(facts: ReportFacts, kinds: Iterable[str], word: WordRecords) 
 
 
 def _setting_of(facts: ReportFacts) -> object:
-    """Return what the wording of any record may rest on, beside the names of residents."""
+    """Return the inputs, other than residents' names, whose change invalidates every fact."""
     answers = {code: one.value for code, one in facts.stated.items() if code not in BY_CODE}
     return timezone.localdate(), facts.scope.speech_day, answers, facts.confidential_texts
 
@@ -137,7 +137,7 @@ def _notes_of(facts: ReportFacts) -> dict[Address, object]:
 def _changes_since(
     earlier: _Worded, facts: ReportFacts, notes: Mapping[Address, object]
 ) -> _Changes | None:
-    """Return what has changed; None if that is not known, or may bear on any record."""
+    """Return the writes since the cache was built; None if the whole cache is invalid."""
     writes = facts.log.writes if facts.log else ()
     if earlier.last_write not in writes:
         return None
@@ -154,13 +154,16 @@ def _changes_since(
 
 @cache
 def _tables_read_by_queries() -> frozenset[str]:
-    """Return all tables but those of places, since a scope holds its town without a query."""
+    """Return the labels of the tables whose use shows in the SQL: all but those of `places`.
+
+    A scope already holds its town, and reads it without a query.
+    """
     models = apps.get_models(include_auto_created=True)
     return frozenset(m._meta.label for m in models if m._meta.app_label != "places")
 
 
 def _word_kind(name: str, shared: ReportFacts, word: WordRecords, left: _WordedKind) -> _WordedKind:
-    """Return the kind's records as they are now; those that are `left` are not read again."""
+    """Return the current facts of one `RecordKind`, reusing the still valid ones in `left`."""
     facts = shared.without_records()  # or what an earlier kind has loaded would not be noticed
     limit, lines = MAX_RECORDS if facts.scope.town else MAX_CANDIDATES, dict(left.lines)
     with _noting_statements() as statements:
@@ -189,7 +192,7 @@ def _noting_statements() -> Iterator[set[str]]:
 
 
 def _standalone_rows(first: Model) -> frozenset[RowRef]:
-    """Return those among the row, the rows that were loaded with it, and all that they link to."""
+    """Return the `_STANDALONE` rows that a row and its loaded relations are or refer to."""
     found: set[RowRef] = set()
     rows, seen = [first], {id(first)}
     for row in rows:
@@ -204,7 +207,7 @@ def _standalone_rows(first: Model) -> frozenset[RowRef]:
 
 @cache
 def _links_of(model: type[Model]) -> list[tuple[str, str]]:
-    """Return the model's columns that hold a key of a standalone table, each after that table."""
+    """Return (table, column) for each key column of a model that points to `_STANDALONE`."""
     links = (one for one in model._meta.concrete_fields if isinstance(one, ForeignKey))
     columns = [(one.remote_field.model._meta.label, one.attname) for one in links]
     columns.append((model._meta.label, "pk"))

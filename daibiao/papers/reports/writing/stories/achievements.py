@@ -17,7 +17,7 @@ from daibiao.records.matters.outcomes import outcome_of, round_on
 
 
 def stated_outcome(row: Any, until: date) -> str:
-    """Return what came of a matter, as whoever closed it said; empty if nobody did."""
+    """Return the `Outcome` recorded for an opinion or suggestion as of a day, or ""."""
     return outcome_of(row, until).outcome if isinstance(row, Opinion | Suggestion) else ""
 
 
@@ -27,7 +27,11 @@ def is_only_answered(row: Any, until: date) -> bool:
 
 
 def is_shown_done(row: Any, until: date) -> bool:
-    """Whether its outcome says so, or else its remark, a one-line reply, or a satisfied speaker."""
+    """Whether a record shows that the problem was really solved by `until`.
+
+    The recorded outcome decides; without one, the remark, a one-line reply or the resident's
+    satisfaction does.
+    """
     if outcome := stated_outcome(row, until):
         return outcome == Outcome.DONE
     if result_in_remark(row, until):

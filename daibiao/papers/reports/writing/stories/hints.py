@@ -56,9 +56,9 @@ class PrivacyHint:
 def hints_in(
     text: str, residents: Iterable[tuple[int, int]] = (), public: Collection[str] = ()
 ) -> list[PrivacyHint]:
-    """Return the hints in order, none overlapping another.
+    """Return the spans of possible names, numbers and private matters, in order and disjoint.
 
-    `residents` are the places where the text has a name that the records hold. `public` are the
+    `residents` are the spans at which the text has a name that the records hold. `public` are the
     names of deputies, villages and units, which need no hint. Without the tagger's weights, only
     the patterns give hints; whatever leaves the office is masked by `ClearedNews`, which refuses.
     """
@@ -131,7 +131,7 @@ def introduced_names(text: str, public: Collection[str]) -> list[Span]:
     )
 
     def as_tagged(span: Span) -> Span:
-        """A pattern cannot tell where the name ends: 村民李强说."""
+        """Return the tagger's overlapping span, if any: a regex overshoots in 村民李强说."""
         return next((one for one in tagged if one[0] < span[1] and span[0] < one[1]), span)
 
     roster = {
@@ -186,7 +186,7 @@ def likely_resident(text: str) -> str:
 def possible_residents(text: str, public: Collection[str] = ()) -> list[str]:
     """Return the possible names in each sentence that speaks of residents or of a private matter.
 
-    `public` are as for `hints_in`. Other sentences name officials and places, and are passed over.
+    Names in `public` are skipped. Other sentences name officials and places, and are ignored.
     """
     names = []
     for sentence in re.split("[。！？\n]", text):
@@ -204,7 +204,7 @@ def _after_role(text: str) -> Iterator[re.Match[str]]:
 
 
 def _with_short_forms(public: Collection[str], text: str) -> set[str]:
-    """Return the names that the text has. 马家河村 also names 马家河水库."""
+    """Return the public names found in the text, also without a suffix: 马家河 for 马家河村."""
     begun = [name for name in public if name[:MIN_NAME_LENGTH] in text]
     short = (_PLACE_SUFFIX.sub("", name) for name in begun)
     forms = {*begun, *(name for name in short if len(name) >= MIN_NAME_LENGTH)}

@@ -39,12 +39,12 @@ def is_official(text: str, span: Span) -> bool:
 
 
 def is_signature(sentence: str) -> bool:
-    """Whether it is only the bracket with the writer's name that ends an item."""
+    """Whether a sentence is only the bracketed by-line that ends a news item."""
     return bool(_SIGNED.fullmatch(sentence.strip()))
 
 
 def reads_as_a_word(text: str, span: Span, probability: float) -> bool:
-    """Whether it is rather a hamlet or an ordinary word than a person: 李楼, 柳树坪, 水清."""
+    """Whether a tagged name is more likely a hamlet or an ordinary word: 李楼, 柳树坪, 水清."""
     word = without_spaces(text[slice(*span)])
     if _OF_A_PERSON.match(text, span[1]):
         return False
@@ -60,7 +60,7 @@ def reads_as_a_word(text: str, span: Span, probability: float) -> bool:
 
 
 def _is_listed_with_its_like(text: str, span: Span) -> bool:
-    """Whether it ends in the same kind of place as its neighbour in a list: 徐沛河、鹿口河."""
+    """Whether a word has the same place suffix as its neighbour in a list: 徐沛河、鹿口河."""
     start, end = span
     if (kind := text[end - 1]) not in _LANDMARK_ENDINGS | PLACE_ENDINGS:
         return False

@@ -31,9 +31,10 @@ _MATTERS = frozenset(
 
 
 def questions_for(register_slug: str, story: Story | None = None) -> Questions:
-    """Return the label and an example for each part; other records only have a result.
+    """Map each input on a record (problem, action, result…) to its (label, example text).
 
-    A matter whose `story` has a whole sentence gets a box for it, so that it can be corrected.
+    Most registers have only a result. A matter whose `story` has a ready-made sentence gets an
+    input for it too, so that it can be corrected.
     """
     if register_slug in MATTERS and story and story[WHOLE]:
         return {WHOLE: ("报告里的整句话（清空后按下面几格写）", "便桥已于5月修好"), **_OF_MATTER}

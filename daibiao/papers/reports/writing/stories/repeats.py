@@ -13,7 +13,7 @@ _CLAUSE = lazy_re(r"\w+")
 
 @dataclass(frozen=True)
 class RepeatLength:
-    """A repeat is a whole clause of at least `clause` characters, or a `run` of a longer one."""
+    """The minimum copy: a whole clause of `clause` characters, or `run` of a longer one."""
 
     clause: int
     run: int
@@ -25,7 +25,7 @@ QUOTATION = RepeatLength(clause=4, run=6)
 
 
 class RepeatFinder:
-    """The phrases by which some texts are recognised in another."""
+    """Finds where a text repeats, word for word, a passage from any of the added texts."""
 
     def __init__(self, texts: Iterable[str] = (), extent: RepeatLength = COPY) -> None:
         self._phrases: dict[int, set[str]] = {}  # by their length

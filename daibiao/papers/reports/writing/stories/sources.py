@@ -34,7 +34,7 @@ _LAST_STOPS = "。！!；;，,. \u3000"
 
 @dataclass(frozen=True)
 class StorySource:
-    """A text as its author wrote it. `part` is the part of the story that it speaks of, if one."""
+    """One of a record's original texts; `part` says whether it is the "problem" or "result"."""
 
     part: str
     label: str
@@ -42,7 +42,7 @@ class StorySource:
 
 
 def sources_of(row: Any, until: date) -> list[StorySource]:
-    """Return the texts that the row holds on the day `until`; none of a secret matter."""
+    """Return a matter's problem and result texts as of `until`; none if it is confidential."""
     if isinstance(row, Opinion):
         sources = _of_opinion(row, until)
     elif isinstance(row, Suggestion):
@@ -55,7 +55,7 @@ def sources_of(row: Any, until: date) -> list[StorySource]:
 
 
 def short_cells(sources: list[StorySource]) -> dict[str, str]:
-    """Return, by part, the first source that is one short statement; none of a private matter."""
+    """Map "problem" and "result" to the first text that is one short statement; {} if private."""
     if any(is_private_matter(source.text) for source in sources):
         return {}
     cells: dict[str, str] = {}
@@ -83,7 +83,7 @@ def result_in_remark(row: Any, until: date) -> str:
 
 
 def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
-    """Whether a matter is not confidential, and was closed by then with more than words."""
+    """Whether a non-confidential matter was closed by `until`, not by a mere promise or reply."""
     if is_result_in_doubt(matter, until):
         return False
     if isinstance(matter, Opinion):
@@ -104,7 +104,7 @@ def _tells_of_work_done(statement: str) -> bool:
 
 
 def is_result_in_doubt(row: Any, until: date) -> bool:
-    """Whether a matter's answer came after that day, or was rejected and not made good since."""
+    """Whether a matter's reply came after `until`, or was rejected and not made good since."""
     if isinstance(row, Opinion):
         current = round_on(row, until)
         is_reopened = current is not row and current.result == Result.OPEN

@@ -42,10 +42,11 @@ _IN_PERSON = lazy_re("[我您你]")
 
 @dataclass(frozen=True)
 class Story:
-    """`parts` holds the texts that are not empty; nobody has confirmed those in `proposed`.
+    """A record's situation, problem, action and result, as texts that a paper may quote.
 
-    A result that `is_answer` is what the unit said, not what it did, and is told as a quotation.
-    A problem that `is_quotation` is in the speaker's own words; the clerk's get no quotation marks.
+    `parts` holds the non-empty texts; nobody has confirmed those in `proposed`. A result that
+    `is_answer` is what the unit said, not what it did, and is written as a quotation. A problem
+    that `is_quotation` is in the speaker's own words; the clerk's get no quotation marks.
     """
 
     parts: Mapping[str, str] = field(default_factory=dict)
@@ -63,7 +64,7 @@ class Story:
         return self.without(self.proposed)
 
     def with_whole(self, sentence: str) -> Story:
-        """Return the story with this whole sentence in place of its own; empty for none."""
+        """Return a copy whose ready-made sentence (`situation`) is replaced; "" removes it."""
         story = self.without({WHOLE})
         return replace(story, parts={**story.parts, WHOLE: sentence}) if sentence else story
 
@@ -73,7 +74,10 @@ class Story:
 
 
 def story_of(row: Any, note: RecordNote | None, until: date = date.max) -> Story:
-    """Return the story of a record as of a day. Without `row` only the note is read."""
+    """Build a record's problem, action and result from its note and short texts, as of a day.
+
+    Without `row` only the note is read.
+    """
     sources = sources_of(row, until)
     cells = short_cells(sources)
     parts, proposed = {}, set()
@@ -100,12 +104,15 @@ def story_of(row: Any, note: RecordNote | None, until: date = date.max) -> Story
 
 
 def speaks_in_person(text: str) -> bool:
-    """Whether the text says I or you, which mean other people when a speaker reads them."""
+    """Whether a text has 我, 你 or 您, which would mean other people when read in a speech."""
     return _IN_PERSON.search(text) is not None
 
 
 def set_parts(note: RecordNote, row: Any, texts: Mapping[str, str]) -> None:
-    """Put confirmed texts into the unsaved note. An empty one declines what was proposed."""
+    """Put confirmed problem, action and result texts into a note, without saving it.
+
+    An empty text rejects the text that was proposed for that part.
+    """
     sources = sources_of(row, date.max)
     cells, verdicts = short_cells(sources), dict(note.verdicts)
     for part, typed in texts.items():
@@ -136,17 +143,17 @@ def confirm_part(note: RecordNote, part: str, proposed: str) -> None:
 
 
 def is_read(note: RecordNote | None, detail: str, words: str) -> bool:
-    """Whether a person has read these words of a column, where a paper quoted them."""
+    """Whether a person has reviewed exactly this text of a record's detail in some paper."""
     return note is not None and note.verdicts.get(_READ + detail) == _digest(words)
 
 
 def mark_read(note: RecordNote, detail: str, words: str) -> None:
-    """Note in the unsaved note that the words of a column have been read."""
+    """Record in the note, without saving it, that this text of a detail has been reviewed."""
     note.verdicts = note.verdicts | {_READ + detail: _digest(words)}
 
 
 def _still_holds(words: str, verdict: str, sources: list[StorySource]) -> bool:
-    """Words that were taken from a text go when that text no longer says them."""
+    """Whether a note's text is still valid: what it copied must still be in the record's texts."""
     if verdict.startswith(_QUOTES):
         return {*verdict.removeprefix(_QUOTES).split()} <= _quoted_clauses(words, sources)
     if not verdict.startswith(_TAKEN_FROM):
@@ -156,7 +163,7 @@ def _still_holds(words: str, verdict: str, sources: list[StorySource]) -> bool:
 
 
 def _quoted_clauses(sentence: str, sources: list[StorySource]) -> set[str]:
-    """Return the numbers of the clauses that stand in one of the texts."""
+    """Return the indexes, as strings, of a sentence's clauses that occur in a source text."""
     return {
         str(number)
         for number, clause in enumerate(_CLAUSE.findall(sentence))
@@ -165,7 +172,7 @@ def _quoted_clauses(sentence: str, sources: list[StorySource]) -> set[str]:
 
 
 def _source_of(words: str, sources: list[StorySource]) -> StorySource | None:
-    """The picker widens the stops of what it takes, so their width makes no difference."""
+    """Return the first source that contains the words, ignoring punctuation width, or None."""
     narrow = normalize("NFKC", words)
     return next((s for s in sources if narrow in normalize("NFKC", s.text)), None)
 

@@ -35,7 +35,10 @@ _NO_NEWS = WrittenUp()
 
 
 class KnownTotals:
-    """What some towns know beyond their counts of a period. The queries do not grow with towns."""
+    """Adjusts towns' counts with confirmed totals, unfinished imports and news-based gaps.
+
+    The number of queries does not grow with the number of towns.
+    """
 
     def __init__(self, towns: QuerySet[Township], period: Period) -> None:
         self._towns, self._period = towns, period
@@ -123,13 +126,13 @@ def _has_waiting_and_stated(towns: QuerySet[Township], period: Period) -> tuple[
 
 
 def is_overtaken(stated: Number, counted: FigureResult, written_up: WrittenUp) -> bool:
-    """Whether later records have passed a confirmed zero, or a total confirmed for news items."""
+    """Whether the count now exceeds a provisional confirmed total: 0, or one for news items."""
     is_provisional = not stated or written_up.is_floor(counted.figure)
     return is_provisional and sum_values([counted.value]) > stated
 
 
 def as_totals(counts: Counts, town: Township, period: Period) -> Counts:
-    """Return one town's counts of the period with the value and the basis of each total."""
+    """Return a town's counts adjusted for confirmed totals, each marked with how certain it is."""
     return KnownTotals(Township.objects.filter(pk=town.pk), period).of_town(town.pk, counts)
 
 
@@ -138,7 +141,7 @@ def confirmed_in(totals: Counts) -> Counts:
 
 
 def stated_totals(towns: QuerySet[Township], period: Period) -> Iterator[StatedFact]:
-    """Yield what was stated for the whole period: a year's total is not that of nine months."""
+    """Yield the typed-in totals valid for this period; a year's is not valid for nine months."""
     year = period.book_year
     is_half_year = period == first_half(year)
     facts = [*StatedFact.objects.filter(township__in=towns, year=year)]

@@ -60,10 +60,10 @@ def counts_of(place: Township | County, period: Period, figures: Sequence[Figure
 def _totals_by_town(
     county: County, period: Period, figures: Sequence[Figure], reported: ReportedTotals
 ) -> Iterator[tuple[Figure, dict[Township, FigureResult]]]:
-    """Yield each figure with the total of every township that it is of.
+    """Yield each figure with a dict of its total for every township to which it applies.
 
-    What was reported is of a whole figure for some days. So a part of the year is taken from what
-    was reported for those days, and a township's part from that township's total.
+    Townships report only whole figures for a range of days. So a figure for some months uses what
+    was reported for those days, and one for a named township uses that township's total.
     """
     towns, by_days = [*towns_of(county)], dict[Period, dict[str, Figure]]()
     wholes = [_as_reported(one, period, by_days=bool(reported.away)) for one in figures]
@@ -109,7 +109,7 @@ def count_by_town(
 
 
 def totals_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
-    """Return what is known of each total. A county's counts are already sums of such totals."""
+    """Count the figures for a town or county, applying confirmed totals and marking gaps."""
     counts = counts_of(place, period, figures)
     return assess_counts(counts, place, period)
 
@@ -122,7 +122,7 @@ def assess_counts(counts: Counts, place: Township | County, period: Period) -> C
 
 
 def chip_counts_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
-    """Return the numbers that a paper's chips stand for: a confirmed total, or else the count."""
+    """Return the values for a paper's linked numbers: a confirmed total, or else the count."""
     counts = counts_of(place, period, figures)
     if isinstance(place, Township):
         return counts | confirmed_in(as_totals(counts, place, period))
@@ -138,7 +138,7 @@ def values_by_town(county: County, period: Period, figure: Figure) -> list[tuple
 def towns_without_rows(
     county: County, period: Period, registers: Iterable[Register]
 ) -> dict[str, list[str]]:
-    """Return, by slug, the names of the towns that have no record there, and have sent none."""
+    """Map each register's slug to the towns that have no record in it and reported no number."""
     towns, reported = towns_of(county), _reported(county, period)
     remote, told = reported.away, [*reported.answered, *reported.stated]
     missing = {}
@@ -160,13 +160,13 @@ def towns_without_rows(
 
 
 def _reported(county: County, period: Period) -> ReportedTotals:
-    """The numbers that the county was told for exactly these days."""
+    """Return the numbers reported to or typed in by the county for exactly this period."""
     read: ReportedReader = import_string(settings.COUNTS_ELSEWHERE)
     return read(county, period)
 
 
 def _is_expected(total: FigureResult, town: Township) -> bool:
-    """A street without sessions leaves no gap in the county's sum of them."""
+    """Whether a town's total belongs in the county's sum; a street's 0 sessions do not."""
     return bool(total.value) or not (town.is_street and total.figure.needs_congress)
 
 

@@ -28,9 +28,12 @@ class TotalOrigin(StrEnum):
 
 @dataclass(frozen=True)
 class ReportedTotals:
-    """`away` has each township whose records are not here, with the counts of its file, if any.
+    """The numbers that a county has on its townships from sources other than their records.
 
-    `returned` are the answers that the county sent back: nothing but a statement replaces them.
+    `away` has each township whose records are not here, with the counts of its file, if any.
+    `answered` are townships' replies to the county's requests, and `stated` what the county's
+    officer typed in. `returned` are the replies that the county rejected: only `stated` replaces
+    them.
     """
 
     away: Mapping[int, TownCounts] = field(default_factory=dict)
@@ -66,7 +69,7 @@ class ReportedTotals:
     def _rate(
         self, town: int, figure: Figure, own: TownCounts
     ) -> tuple[FigureResult, TotalOrigin] | None:
-        """Return the rate of its two parts, if one of them is not what the records give."""
+        """Recompute a rate from its parts if one was reported or typed in; else return None."""
         codes = figure.numerator, figure.denominator
         told = (self.answered, self.stated, self.returned)
         if not any((town, code) in keys for code in codes for keys in told):

@@ -56,14 +56,14 @@ def year_reported_on(township: int, day: date) -> int:
 
 
 def year_heard_at_session(township: int, first_day: date) -> int:
-    """Return the year that a session's reports cover; in spring the last, recorded or not."""
+    """Return the year that a session's reports cover; until April always the previous year."""
     if first_day.month <= LAST_MONTH_OF_SPRING:
         return first_day.year - 1
     return year_reported_on(township, first_day)
 
 
 def year_of_first_papers(township: int, day: date) -> int:
-    """Return the year of the papers that an office brings: a new one in January has last year's."""
+    """Return the default year of uploaded papers: last year in January if there are no records."""
     if day.month != JANUARY:
         return day.year
     has_records = (

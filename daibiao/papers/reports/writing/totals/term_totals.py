@@ -53,10 +53,10 @@ def years_in(period: Period) -> list[Period]:
 
 
 def statement_of(town: int, code: str, days: Period) -> StatedFact:
-    """Return the unsaved statement of a figure's total for these days of one year.
+    """Return an unsaved `StatedFact` to hold a figure's typed total for these days of one year.
 
-    Most of a year stands for the year, whose report gives the number. A figure of the catalogue
-    is then that year's own stated total, which the year's papers and pages use too.
+    Days that cover most of a year count as the year, whose report gives the number. A figure of the
+    catalogue is then that year's typed total, which the year's papers and pages use too.
     """
     year = Period.year(days.first.year)
     days = year if days.is_about_as_long_as(year) else days
@@ -67,12 +67,12 @@ def statement_of(town: int, code: str, days: Period) -> StatedFact:
 
 
 def adds_up_by_year(figure: Figure) -> bool:
-    """Whether the years' totals make the term's: not so of persons, who return each year."""
+    """Whether a figure's yearly totals can be summed; stocks and distinct persons cannot."""
     return figure.kind is Kind.FLOW and figure.measure.how is not Aggregation.DISTINCT
 
 
 class TermTotals:
-    """What some towns have recorded and stated of each year of a period."""
+    """Completes totals over several years with typed-in years, and finds the missing years."""
 
     def __init__(self, towns: QuerySet[Township], period: Period) -> None:
         self._towns, self._period, self._years = towns, period, years_in(period)
@@ -118,7 +118,7 @@ class TermTotals:
         return years
 
     def _added(self, town: int, figure: Figure) -> Number:
-        """Return by how much the stated years exceed their rows."""
+        """Return by how much the typed-in totals of single years exceed the counts of records."""
         return sum_values(
             Decimal(one.stated) - Decimal(self._count(town, figure, one.days))
             for one in self.years_of(town, figure)
@@ -134,7 +134,7 @@ class TermTotals:
         return None if is_overtaken else value
 
     def _is_kept(self, town: int, source: Source, days: Period) -> bool:
-        """Whether the register has that year. Its last few weeks may just have been quiet."""
+        """Whether a register was kept in that year; a short final period may just have no rows."""
         if source not in self._recorded:
             rows = source.rows(self._towns, self._period).order_by()
             by_year = rows.values_list(source.township, ExtractYear(source.day))
@@ -188,7 +188,7 @@ def _reaches_into(figure: Figure, days: Period) -> bool:
 
 
 def _dated_sources(figure: Figure) -> list[Source]:
-    """Return the registers that must have rows in each year. An election need not occur."""
+    """Return a figure's sources that must have rows in every year; none for elections."""
     if figure.kind is not Kind.FLOW or figure.without_rows:
         return []
     gaps = (need.gap for need in figure.needs.required if need.gap.cause is Cause.NO_RECORDS)

@@ -16,7 +16,7 @@ from daibiao.records.plans.models import PlanItem
 def unwritten_gaps(
     figure: Figure, period: Period, waiting: Sequence[WaitingRows]
 ) -> tuple[Gap, ...]:
-    """Return a gap for each register that the figure rests on and in which rows wait.
+    """Return a gap for each register that a figure uses and that has rows awaiting import.
 
     A waiting row may also close a stored one, so a remainder such as 未办结 is no lower bound.
     """
@@ -48,7 +48,10 @@ def _registers_of(figure: Figure) -> Iterator[str]:
 
 
 def _counts_in(period: Period, waiting: WaitingRows, figure: Figure) -> bool:
-    """A list without dates, such as the roster, holds for later years too; a plan does not."""
+    """Whether rows awaiting import affect the period; undated lists affect later years too.
+
+    That applies to the roster, for example, but not to a plan.
+    """
     first, last = period.book_years
     register = BY_SLUG[waiting.register]
     if figure.kind is Kind.STOCK and not register.day and register.model is not PlanItem:
