@@ -31,7 +31,7 @@ def save_checklist(*, place: Township | County, items: Sequence[Item], by: Autho
 
 @transaction.atomic
 def withdraw_checklist(*, place: Township | County, by: Author) -> None:
-    """Delete the checklist, so that the county's or the example holds. Raises NotAllowed."""
+    """Delete a place's checklist, so the county's or the default applies. Raises NotAllowed."""
     township, author = _write_scope(place, by)
     delete(rows=own_checklists(place), township=township, by=author, verb="withdraw")
 
@@ -46,7 +46,10 @@ def _write_scope(place: Township | County, by: Author) -> tuple[int, Author]:
 
 @transaction.atomic
 def mark_reported(*, event: Event, is_reported: bool, on: date, by: Author) -> None:
-    """Set the mark or take it back; setting it again keeps its day. Raises NotAllowed."""
+    """Mark or unmark an event as entered in the province's platform. Raises NotAllowed.
+
+    Marking it again keeps the original date.
+    """
     by.must_write(event.township_id)
     mark = platform_mark_of(event)
     if is_reported and mark is None:

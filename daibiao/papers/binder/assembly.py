@@ -55,7 +55,10 @@ LAYOUT_SHARE = 0.5  # of the time for the steps before it
 
 
 def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progress) -> Volume:
-    """Return the volume. Follow-ups and deputies' forms are appended unless an item names them."""
+    """Build the bound volume for an inspection: cover, contents and each item's documents.
+
+    The follow-up ledger and the deputies' forms are appended unless a checklist item has them.
+    """
     is_named = any(FOLLOW_UPS in found.item.proofs for found in evidence)
     if not is_named and (ledger := follow_ups_proof(scope)).keys:
         evidence = [*evidence, Evidence(LEDGER, (ledger,))]
@@ -89,7 +92,7 @@ def volume_title(scope: Scope) -> str:
 
 
 class _Binding:
-    """The leaves so far, and where each proof was bound."""
+    """Collects a volume's documents (`leaves`) and contents lines, adding each source once."""
 
     def __init__(self, scope: Scope, proofs: Sequence[Proof], progress: Progress) -> None:
         self.scope, self.progress = scope, progress
@@ -106,7 +109,7 @@ class _Binding:
         self.progress(self.done, self.total, message)
 
     def bind_item(self, found: Evidence) -> list[ContentsLine]:
-        """Bind what is not bound yet, and return the item's lines of the contents."""
+        """Add a checklist item's documents that are not in yet; return its contents lines."""
         item, lines = found.item, []
         for proof in found.proofs:
             if proof.code not in self.lines:
@@ -134,7 +137,7 @@ class _Binding:
         return BOOKS_BY_SLUG.get(proof.code) if self.scope.home else None
 
     def _contents_of(self, proof: Proof) -> Iterator[tuple[str, Content]]:
-        """Yield each leaf with its name in the contents, or "" to leave it out of them."""
+        """Yield (name in the table of contents, document); "" leaves it out of the contents."""
         if proof.register:
             if book := self._book_of(proof):
                 yield book.title, build_book(book, self.scope, proof.keys)
@@ -168,7 +171,7 @@ class _Binding:
                 yield f"{_day_of(row.event)}　{clear(row.event.title)}", sheet
 
     def _is_bound_elsewhere(self, entry: RegisterRow) -> bool:
-        """A training is also listed as an activity; its sheet goes with the trainings."""
+        """Whether an event's sheet goes in another section, as a training's listed as activity."""
         activity = getattr(entry.shared, "activity", None) if self.meetings else None
         if activity and activity.pk in self.meetings:
             return entry.slug != ACTIVITIES
@@ -177,7 +180,7 @@ class _Binding:
 
 
 def _has_more_than_its_row(entry: RegisterRow) -> bool:
-    """Without files or a story, a sheet would only repeat the event's line of the table."""
+    """Whether an event has files or a write-up, so that its sheet adds to its table row."""
     narrative = narrative_of(entry)
     return bool(narrative.story or narrative.is_bound or files_of(entry.shared))
 
@@ -229,7 +232,7 @@ def _dossiers(scope: Scope, persons: frozenset[int]) -> Iterator[tuple[str, Cont
 
 
 def _signed_papers(reports: frozenset[int]) -> Iterator[tuple[str, Content]]:
-    """The latest edition of each report, as it was signed."""
+    """Yield (name, paper) for the latest signed edition of each report."""
     editions = Edition.objects.filter(report__in=reports).select_related("report")
     latest = {edition.report_id: edition for edition in editions.order_by("report", "number")}
     for edition in latest.values():

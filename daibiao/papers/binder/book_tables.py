@@ -21,7 +21,7 @@ Cells = dict[int, str]  # by the key of a row
 
 
 def build_book(book: Book, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
-    """Return the book with these rows of its register; without any, ruled pages to write on."""
+    """Return a home's record book (簿册) as a table of the rows `keys`, or a blank form."""
     register, word = BY_SLUG[book.slug], scope.township.wording
     printed, count = read_bound_rows(register, scope, keys)
     cells = {
@@ -58,7 +58,7 @@ def _levels(_: Register, scope: Scope, keys: Collection[int]) -> Cells:
 
 
 def _districts(_: Register, scope: Scope, keys: Collection[int]) -> Cells:
-    """The district may stand with another of the deputy's seats."""
+    """Map each seat's key to its deputy's district, which may be stored on another seat."""
     seats = Mandate.objects.counted().filter(person__mandates__in=keys, district__isnull=False)
     begun = seats.exclude(started_on__gt=scope.period.last).select_related("district")
     districts = {seat.person_id: str(seat.district) for seat in begun.order_by("level", "pk")}
@@ -67,7 +67,7 @@ def _districts(_: Register, scope: Scope, keys: Collection[int]) -> Cells:
 
 
 def _household_numbers(_: Register, scope: Scope, __: Collection[int]) -> Cells:
-    """Void households are counted too, so that the others keep their numbers."""
+    """Map each household's key to a serial number; voided ones count, so numbers stay stable."""
     keys = Household.objects.filter(township=scope.township).order_by("pk")
     return {key: f"{n:03}" for n, key in enumerate(keys.values_list("pk", flat=True), 1)}
 
@@ -100,7 +100,7 @@ def _attendees(register: Register, _: Scope, keys: Collection[int]) -> Cells:
 
 
 def _results(register: Register, scope: Scope, keys: Collection[int]) -> Cells:
-    """A suggestion without a class of reply shows how far it had come on the last day."""
+    """Map each suggestion's key to its class of reply, or else its state at the period's end."""
     part = SheetPart(
         keys=frozenset(keys), year=scope.year, viewer=READER, cut_off=scope.period.last
     )

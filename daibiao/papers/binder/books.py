@@ -7,9 +7,10 @@ NARROW, MEDIUM, WIDE = 4, 9, 16
 
 @dataclass(frozen=True)
 class BookColumn:
-    """`field` is a column of the register, or a key of `book_tables.COMPUTED`.
+    """A printed column of a home's record book.
 
-    `room` is the number of characters that a blank form leaves for it.
+    `field` is a column of the register, or a key of `book_tables.COMPUTED`. `room` is the number of
+    characters that a blank form leaves for it.
     """
 
     field: str
@@ -19,7 +20,10 @@ class BookColumn:
 
 @dataclass(frozen=True)
 class Book:
-    """`cue` is the word by which a county's standard names it."""
+    """One of the ten record books (簿册) of a deputies' home.
+
+    `slug` is its register, and the regex `cue` finds it in the text of a county's standard.
+    """
 
     slug: str
     title: str

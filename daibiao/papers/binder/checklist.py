@@ -93,7 +93,11 @@ class InvalidChecklist(Refused):
 
 @dataclass(frozen=True)
 class Item:
-    """`proofs` are keys of PROOF_NAMES, and may be none. `least` counts them all, in `unit`."""
+    """One requirement of an inspection checklist, with the documents that prove it.
+
+    `proofs` are keys of PROOF_NAMES, and may be empty. `least` is the minimum count of their
+    records together, in `unit`.
+    """
 
     part: str
     heading: str

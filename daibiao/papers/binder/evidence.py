@@ -78,7 +78,7 @@ class Scope:
 
     @cached_property
     def share(self) -> HomeRows:
-        """The home's share of the registers. Raises ValueError for a town's scope."""
+        """The filter for the home's rows in each register. Raises ValueError without a home."""
         if self.home is None:
             raise ValueError(self)
         return HomeRows(self.home, self.period)
@@ -91,13 +91,13 @@ class Scope:
 
     @cached_property
     def clear(self) -> Callable[[str], str]:
-        """The public pages' filter for a typed text; the town's volume may name officials."""
+        """A function that redacts free text as public pages do; a town's may name officials."""
         gate = PublicGate(self.township)
         clear = gate.clear if self.home else gate.clear_notice
         return cache(lambda text: clear(self.mask_headings(text)))
 
     def filter_for(self, register: Register) -> Callable[[str], str]:
-        """Return `clear`, unless the register is the town's and tells of no residents."""
+        """Return the redaction for a register's text; none for a town's without resident data."""
         return self.clear if self.home or register.slug in AMONG_RESIDENTS else str
 
     @property
@@ -115,11 +115,11 @@ class Scope:
 
 @dataclass(frozen=True)
 class Proof:
-    """What there is under one of PROOF_NAMES: the keys of rows, signed reports or deputies.
+    """The documents of one type in PROOF_NAMES: `keys` of rows, signed reports or deputies.
 
-    Its `meetings` are keys of the activities that belong to it, such as a 述职会 or a 交办会. Rows
-    that are only `written_up` in news items may be fewer than the office held. `texts` are keys of
-    the notes whose news items are bound here without a record sheet.
+    Its `meetings` are keys of the activities that belong to it, such as a 述职会 or a 交办会. With
+    `is_written_up` the rows come mostly from news items, and may be fewer than the events held.
+    `texts` are keys of the notes whose news items are included here without a record sheet.
     """
 
     code: str
@@ -146,7 +146,7 @@ class Proof:
 
 @dataclass(frozen=True)
 class Evidence:
-    """An item with its proofs."""
+    """A checklist item with the records and papers that prove it."""
 
     item: Item
     proofs: tuple[Proof, ...]
@@ -190,9 +190,9 @@ class ThinEvent:
 
 
 def gather_evidence(scope: Scope, items: Sequence[Item]) -> list[Evidence]:
-    """Return each item's evidence, with one query for each register.
+    """Return the records and papers that prove each checklist item, with one query per register.
 
-    A home has its books instead of the `items`, numbered through.
+    For a home, `items` is ignored and its numbered record books are used.
     """
     if scope.home:
         return _home_evidence(scope)
@@ -243,7 +243,7 @@ def _home_evidence(scope: Scope) -> list[Evidence]:
 
 
 def news_notes(scope: Scope, evidence: Sequence[Evidence]) -> list[RecordNote]:
-    """Return the notes whose news items the volume binds, or would bind once they are read."""
+    """Return the notes whose news items go in the volume, including those awaiting review."""
     of_records = Q(pk__in=[])
     for proof in (proof for found in evidence for proof in found.proofs):
         if proof.register and proof.register.event_kind:
@@ -254,7 +254,7 @@ def news_notes(scope: Scope, evidence: Sequence[Evidence]) -> list[RecordNote]:
 
 
 def count_struck_news(scope: Scope) -> int:
-    """Return how many items without a record sheet stay out because every sentence is struck."""
+    """Return how many stand-alone news items are omitted because all their text is withheld."""
     return 0 if scope.home else len(wholly_struck(scope.township, _loose_notes(scope)))
 
 
@@ -274,7 +274,7 @@ def _meetings_by_proof(scope: Scope) -> dict[str, set[int]]:
 
 
 def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEvent]:
-    """Return the bound events without photographs or names, by day."""
+    """Return the volume's events that lack photographs or an attendance list, by date."""
     registers = {
         proof.code: (proof.register, proof.keys)
         for found in evidence
@@ -330,7 +330,7 @@ def rows_in_volume(register: Register, scope: Scope) -> QuerySet[Any]:
 
 
 def _in_period(register: Register, scope: Scope) -> Q:
-    """A dated register's row without a day proves nothing about any year."""
+    """Return the filter for a register's rows in the period; rows missing their date fail it."""
     first, last = scope.period.first, scope.period.last
     if register.day:
         days = (register.day, *register.further_days)
@@ -353,7 +353,10 @@ def events_with_news(scope: Scope) -> QuerySet[Event]:
 
 
 def _paper_proofs(scope: Scope) -> dict[str, Proof]:
-    """A report that was renewed from last year's has no form, and is known by its name."""
+    """Map each paper type's code to the year's signed reports and its count of drafts.
+
+    A report renewed from last year's has no type, and is matched by its name.
+    """
     reports = Report.objects.filter(township=scope.township, year=scope.year).order_by()
     rows = list(
         reports.annotate(signed=Max("editions__number")).values_list("pk", "form", "name", "signed")

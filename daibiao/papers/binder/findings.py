@@ -30,7 +30,7 @@ class State(StrEnum):
 
 @dataclass(frozen=True)
 class Fact:
-    """Words whose rows are in the home's `book`, or else in the list of `register`."""
+    """A line of evidence, linked to the home's record `book` or else to the list of `register`."""
 
     text: str
     book: str = ""
@@ -39,7 +39,7 @@ class Fact:
 
 @dataclass(frozen=True)
 class Action:
-    """`target` is a register to write in, or one of "home", "rota", "rules" and "boards"."""
+    """A link to mend a gap; `target` is a register's slug, "home", "rota", "rules" or "boards"."""
 
     label: str
     target: str
@@ -67,13 +67,16 @@ def _listed(names: list[str]) -> str:
 
 
 class HomeFindings:
-    """Reads the year's books, whose `counts` of rows are given by slug, and today's wall."""
+    """Checks each requirement of a home's standard against its records and wall boards.
+
+    `counts` has the year's number of rows in each record book, by slug.
+    """
 
     def __init__(self, home: Home, scope: Scope, counts: Mapping[str, int], walls: Walls) -> None:
         self.home, self.scope, self.counts, self.walls = home, scope, counts, walls
 
     def of_subject(self, subject: str) -> Finding | None:
-        """Return the finding for a word such as 场所, or None if it is none of those known."""
+        """Return the finding for a requirement such as 场所 or 制度; None for an unknown one."""
         readers: dict[str, Callable[[], Finding]] = {
             "(?:固定|活动)*(?:场所|场地|阵地)": self._place,
             "牌子|标牌|标识|门牌": lambda: self.of_equipment("牌"),
@@ -100,7 +103,10 @@ class HomeFindings:
         return {name for home, name in self.walls.hanging if home == self.home.pk}
 
     def of_equipment(self, name: str) -> Finding:
-        """One usable piece is enough, as it is for the figure 配齐设施."""
+        """Return whether the home has the named equipment; one usable piece is enough.
+
+        The figure 配齐设施 uses the same rule.
+        """
         things = [
             thing
             for thing in self._things
@@ -120,7 +126,7 @@ class HomeFindings:
         return _found(facts, "" if facts else "本年没有记录", Action("照实补登", named[0].slug))
 
     def of_board(self, name: str) -> Finding:
-        """A rule also hangs if it stands on the board 工作制度."""
+        """Return HAS if the named board hangs or is a rule on the board 工作制度; else UNSEEN."""
         rules = self.walls.rules(self.home) if BoardKind.RULES.label in self._hanging else None
         if name in {*self._hanging, *(rule.name for rule in (rules.rules if rules else ()))}:
             return Finding(State.HAS, (Fact("已登记上墙", register="wall-boards"),))

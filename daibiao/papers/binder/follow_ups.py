@@ -19,7 +19,7 @@ CHANGES_TERMS = (Verb.REASSIGN, Verb.SEND_BACK, Verb.EXTEND)
 def build_ledger(
     scope: Scope, ledger: Sequence[tuple[History, SourceRecord]], as_of: date | None = None
 ) -> PrintedRegister:
-    """Return the table for readers outside the office, as of the period's end unless told."""
+    """Return the masked table of follow-up tasks, dated `as_of` or else at the period's end."""
     mask = mask_for_outside(scope.township)
     rows = [(str(number), *map(mask, _cells(*entry))) for number, entry in enumerate(ledger, 1)]
     earlier = sum((one.item.handed_over_on or date.max) < scope.period.first for one, _ in ledger)

@@ -22,7 +22,10 @@ DEPUTY_FIELDS = {"visits": "deputy", "suggestions": "lead", "deputy-reports": "d
 
 
 class HomeRows:
-    """A home's share of the registers in a period, with its groups as of the last day."""
+    """Builds the filters that select a home's rows in each register for a period.
+
+    Its groups are those of the period's last day.
+    """
 
     def __init__(self, home: Home, period: Period) -> None:
         self.home, self.period = home, period
@@ -55,7 +58,7 @@ class HomeRows:
         return Q(home=home) | Q(home=None) if self.is_for_town else Q(home=home)
 
     def _of_deputies(self, field: str) -> Q:
-        """Match the rows of its deputies, with those who have left in the period."""
+        """Return a filter on `field` for the home's deputies, also those who left in the period."""
         own = _keys_of(self.members, self._former[self.home.pk])
         if self.is_for_town:
             of_any_home = _keys_of(*self._members.values(), *self._former.values())
@@ -63,7 +66,10 @@ class HomeRows:
         return Q(**{f"{field}__in": own})
 
     def _households(self) -> Q:
-        """The households of a deputy who has left stay, since the book of visits cites them."""
+        """Return a filter for the households paired with the home's deputies.
+
+        Those of a deputy who has left are kept, since the book of visits cites them.
+        """
         first, last = self.period.first, self.period.last
         of_former = Q(deputy__in=_keys_of(*self._former.values()))
         in_period = ~Q(since__gt=last) & ~Q(until__lte=first)
@@ -76,7 +82,7 @@ class HomeRows:
         return Q(event__home=self.home) | (Q(event__home=None) & of_own_group)
 
     def _first_seats(self) -> Q:
-        """A deputy of two levels has two rows in the roster, and one line in the book."""
+        """Return a filter for one roster row per deputy, even if seated at two levels."""
         seats = (
             mandates_in_office(self.period.last)
             .filter(person__in=_keys_of(self.members))

@@ -50,7 +50,10 @@ def write_set(scope: Scope, boards: Sequence[Board], size: Size) -> list[File]:
 
 
 def write_book(book: Book, scope: Scope, ending: str) -> bytes:
-    """Return one book behind its cover; `ending` is a key of WRITERS. Raises PdfUnavailable."""
+    """Return one record book with its cover as a file. Raises PdfUnavailable.
+
+    `ending` is the file extension, a key of WRITERS.
+    """
     evidence = gather_evidence(scope, ())
     mask = mask_for_volume(scope, evidence)
     with filtering_text(lambda: mask):
@@ -81,7 +84,7 @@ def _bind(book: Book, scope: Scope, keys: frozenset[int]) -> Volume:
 
 
 def _printing_note(home: Home, boards: Sequence[Board], names: Sequence[str], size: Size) -> bytes:
-    """With a byte order mark, so that an old Notepad reads it."""
+    """Return the print shop's instructions as UTF-8, with a byte order mark for old Notepad."""
     strip = "×".join(f"{length * size.scale / 10:g}" for length in STRIP_SIZE) + "厘米"
     listed = [
         f"{name}　{strip if board.kind is BoardKind.STRIP else size.label}，"

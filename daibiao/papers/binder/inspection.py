@@ -21,7 +21,10 @@ LOOK = "台账证明不了，请到现场查看"
 
 @dataclass(frozen=True)
 class InspectedItem:
-    """`item` is unsaved if it is of the sample. `check` is the look that decided it, if one did."""
+    """One item of a home's standard with its result, and the on-site `check` that decided it.
+
+    `item` is unsaved if it comes from the built-in sample standard.
+    """
 
     item: StandardItem
     finding: Finding
@@ -30,7 +33,7 @@ class InspectedItem:
 
 @dataclass(frozen=True)
 class Inspection:
-    """`counts` are the rows of each book, by slug."""
+    """A home's results on each item of its standard; `counts` has each record book's row count."""
 
     home: Home
     items: tuple[InspectedItem, ...]
@@ -52,7 +55,7 @@ class Inspection:
 
 
 def inspect_home(scope: Scope, walls: Walls | None = None) -> Inspection:
-    """Compare the standards in force with a home's books of the year and with what holds today.
+    """Check a home against the standards in force, using the year's records and today's boards.
 
     `walls` may be shared by the homes of a town.
     """
@@ -70,7 +73,10 @@ def inspect_home(scope: Scope, walls: Walls | None = None) -> Inspection:
 
 
 def _from_records(item: StandardItem, findings: HomeFindings) -> Finding:
-    """Records can show that 有场所 holds, but not the details of 有场所：不少于30平方米."""
+    """Return what the records show for an item; UNSEEN if it has details that need a visit.
+
+    Records can show that 有场所 holds, but not 有场所：不少于30平方米.
+    """
     head, _, details = item.text.replace(":", "：").replace("，", "：").partition("：")
     subject = head.strip(" 。；;").removeprefix("有")
     finding = findings.of_subject(subject)
@@ -89,8 +95,10 @@ def _from_records(item: StandardItem, findings: HomeFindings) -> Finding:
 def _with_check(
     item: StandardItem, finding: Finding, check: HomeCheck | None, scope: Scope
 ) -> InspectedItem:
-    """What somebody saw stands above the records, unless it is of an earlier year or of equipment,
-    whose register a check updates.
+    """Return the item's result, with an on-site check overriding what the records show.
+
+    Conclusive records win over a check from an earlier year, or one on equipment, whose register
+    the check has already updated.
     """
     is_outdated = check and (
         item.evidence == Evidence.EQUIPMENT or check.checked_on < scope.period.first

@@ -25,13 +25,13 @@ PROOF_OF_PART: dict[str, str] = {
 
 
 def loose_notes(town: Township, year: int, bulletins: QuerySet[Any, Any]) -> list[RecordNote]:
-    """Return the notes with the year's waiting items, and with the texts of these bulletins."""
+    """Return the notes with the year's unrecorded news items or the texts of these bulletins."""
     is_loose = Q(book=UNSORTED_NEWS, year=year) | Q(book=BULLETINS, row__in=bulletins)
     return [*RecordNote.objects.filter(is_loose, township=town).exclude(material="")]
 
 
 def wholly_struck(town: Township, notes: Iterable[RecordNote]) -> list[RecordNote]:
-    """Return the released notes of which no sentence is left to bind."""
+    """Return the reviewed notes whose news item has every sentence withheld."""
     released = [note for note in notes if note.is_released]
     if not released:
         return []
@@ -42,7 +42,10 @@ def wholly_struck(town: Township, notes: Iterable[RecordNote]) -> list[RecordNot
 def texts_by_proof(
     town: Township, notes: Collection[RecordNote], proofs: Collection[str]
 ) -> dict[str, list[int]]:
-    """Return the keys of the notes to bind under the part that the clerk chose, or with 简报."""
+    """Map a section code to the keys of the reviewed news notes that are printed in it.
+
+    The section follows the subject that the clerk chose, and is otherwise 简报.
+    """
     keys, struck = defaultdict(list), wholly_struck(town, notes)
     for note in (note for note in notes if note.is_released and note not in struck):
         proof = PROOF_OF_PART.get(note.part, "")
@@ -51,7 +54,7 @@ def texts_by_proof(
 
 
 def build_texts(town: Township, keys: Collection[int]) -> Iterator[tuple[str, Paper]]:
-    """Yield each item as it stands but for its masks, with its name in the contents."""
+    """Yield (name in the table of contents, redacted paper) for each note's news item."""
     residents = ResidentNames(towns_of(town))
     for note in RecordNote.objects.filter(pk__in=keys):
         if text := ClearedNews.of(note, residents).text:

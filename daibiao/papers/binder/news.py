@@ -37,10 +37,11 @@ SOME_LEFT_OUT = "（涉及个人情况的内容和名单从略。）"
 
 @dataclass(frozen=True)
 class Narrative:
-    """`story` has labels and texts; `headline` and the paragraphs of `news` may be empty.
+    """An event's write-up: (label, text) pairs in `story`, and a news item that may be empty.
 
-    A pasted item (`is_pasted`) may name residents and their troubles. The news `is_bound` only if
-    a person has passed it: by ticking the pasted item, or by signing the drafted one.
+    A pasted item (`is_pasted`) may name residents and their troubles. The news `is_bound` (goes in
+    the volume) only if a person approved it: by reviewing the pasted item, or by signing the
+    drafted one.
     """
 
     story: tuple[tuple[str, str], ...]
@@ -51,9 +52,10 @@ class Narrative:
 
 
 def narrative_of(entry: RegisterRow) -> Narrative:
-    """Return the confirmed story, and the first there is of these news items.
+    """Return an event's confirmed problem, action and result, with its best news item.
 
-    The cleared text of the clerk's own; a signed one; a complete draft; the text that was pasted.
+    The preference is: the pasted item once reviewed and redacted; a signed one; a complete draft;
+    the pasted text as it is.
     """
     note = note_of(entry)
     own_row = getattr(entry.shared, BY_SLUG[note.book].event_relation)
@@ -82,9 +84,9 @@ def narrative_of(entry: RegisterRow) -> Narrative:
 
 
 def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
-    """Return the paragraphs of a pasted text that nobody has passed, with residents masked.
+    """Return the paragraphs of an event's unreviewed pasted text, with residents masked.
 
-    Nothing if another news item is bound, or if the viewer may not read pasted originals.
+    Return () if an approved news item exists, or if the viewer may not read pasted originals.
     """
     note = note_of(entry)
     if not (note.material and may_see(viewer, PersonalData.WORKBOOK, entry.township.pk)):
@@ -98,16 +100,16 @@ def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
 
 
 def mask_for_events(town: Township, events: Iterable[int]) -> Callable[[str], str]:
-    """Return `mask_for_headings` followed by `mask_for_outside`."""
+    """Return a function that masks residents, and names in these events' titles and places."""
     of_headings, of_residents = mask_for_headings(town, events), mask_for_outside(town)
     return lambda text: of_residents(of_headings(text))
 
 
 def mask_for_headings(town: Township, events: Iterable[int]) -> Callable[[str], str]:
-    """Return the filter that masks in the events' titles and places what their cleared news masks.
+    """Return a function that masks, in events' titles and places, the names their news masks.
 
-    They are read from the news item, and so repeat its words. The filter knows them by their whole
-    text, so it must come before any other.
+    Titles and places are read from the news item, and so repeat its words. The function matches
+    them by their whole text, so it must run before any other masking.
     """
     titles: dict[str, str] = {}
     places: dict[str, str] = {}

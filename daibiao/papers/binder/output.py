@@ -31,7 +31,10 @@ class NothingToBind(Refused):
 def write_volume(
     scope: Scope, evidence: Sequence[Evidence], ending: str, progress: Progress
 ) -> bytes:
-    """Return the file; `ending` is a key of WRITERS. Raises NothingToBind, PdfUnavailable."""
+    """Return the inspection volume as PDF or Word. Raises NothingToBind, PdfUnavailable.
+
+    `ending` is the file extension, a key of WRITERS.
+    """
     if scope.period.first > scope.today:
         raise NothingToBind(scope)
     volume = assemble_volume(scope, evidence, progress)
@@ -47,9 +50,9 @@ def mask_for_volume(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[str
 
 
 def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = None) -> bytes:
-    """Return an event's sheet as the volume binds it. Raises PdfUnavailable.
+    """Return an event's record sheet (活动记录表) as a PDF or Word file. Raises PdfUnavailable.
 
-    A `viewer` who may read the pasted account gets it too, although nobody has passed it yet.
+    A `viewer` who may read pasted text also gets the pasted account that is not yet reviewed.
     """
     showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
     sheet = build_record_sheet(entry, showing, unbound_account(entry, viewer) if viewer else ())

@@ -22,9 +22,10 @@ TEXT = "正文"
 
 
 def platform_fields(entry: RegisterRow, viewer: Author) -> dict[str, str]:
-    """Return the texts by label, masked as in a paper.
+    """Return an event's masked texts by label, for copying into the province's platform.
 
-    The main text is the news item, or else the story. Only the clerk is offered a pasted item.
+    The main text is the news item, or else the clerk's notes on the event. An unreviewed pasted
+    item is shown only to a viewer who may read pasted originals.
     """
     event, narrative = entry.shared, narrative_of(entry)
     is_unread = narrative.is_pasted and not narrative.is_bound

@@ -32,7 +32,7 @@ def checklists_for(place: Township | County) -> list[Checklist]:
 
 
 def items_in_force(checklists: list[Checklist], place: Township | County) -> list[Item]:
-    """Return the items of the first of `checklists_for`, or else those of the example."""
+    """Return the items of the first checklist given, or else of the built-in default."""
     if checklists:
         return from_stored(checklists[0].items)
     if isinstance(place, County):

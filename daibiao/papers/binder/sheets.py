@@ -49,10 +49,10 @@ def build_record_sheet(
     account: Sequence[str] = (),
     clear: Callable[[str], str] = str,
 ) -> RecordSheet:
-    """Return the sheet of an event's row; `showing` formats its cells.
+    """Return an event's record sheet (活动记录表); `showing` formats its cells.
 
-    `account` holds the paragraphs of a pasted text that is not bound with it. `clear` filters
-    the typed texts of the row and of its files.
+    `account` holds the paragraphs of an unreviewed pasted text to include. `clear` redacts the free
+    text of the row and of its files.
     """
     event, narrative = entry.shared, narrative_of(entry)
     files = files_of(event)
@@ -102,7 +102,7 @@ def describe_day(event: Event) -> str:
 
 
 def roll_names(event: Event, showing: CellFormatter) -> list[Fact]:
-    """Return those present, excused and absent, without the reasons for their leave."""
+    """Return (label, names) for those present, excused and absent, without reasons for leave."""
     rows = Attendance.everybody.counted().filter(event=event)
     roll = list(rows.select_related("person__village"))
     names = {

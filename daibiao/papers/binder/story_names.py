@@ -24,7 +24,7 @@ _CLAUSE = re.compile(r"[\w.%、]+")
 
 @dataclass(frozen=True)
 class NamingStory:
-    """The story of a register's row, with the possible names and the private clauses in it."""
+    """A record whose text has possible residents' `names` or `private` clauses to hide."""
 
     slug: str
     row: int
@@ -50,7 +50,7 @@ def find_naming_stories(scope: Scope, evidence: Sequence[Evidence]) -> list[Nami
 
 
 def mask_for_stories(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[str], str]:
-    """Return the filter that stars those names, and leaves out those clauses."""
+    """Return a function that hides the names and private clauses found in the volume's notes."""
     stories = find_naming_stories(scope, evidence)
     people = NamedPeople(Township.objects.filter(pk=scope.township.pk))
     public = people.officials | people.villages | people.units | people.places
@@ -65,7 +65,7 @@ def mask_for_stories(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[st
 
 
 def _naming_opinions(evidence: Sequence[Evidence], facts: ReportFacts) -> Iterator[NamingStory]:
-    """An opinion may name a neighbour, whom no record knows."""
+    """Yield the printed opinions that have a private clause or a name that no record holds."""
     proofs = (proof for found in evidence for proof in found.proofs)
     printed = {key for proof in proofs if proof.code == OPINIONS for key in proof.keys}
     opinions = Opinion.objects.filter(pk__in=printed, secret=False).order_by("pk")

@@ -59,7 +59,7 @@ def unit_of(column: Column) -> str:
 def read_bound_rows(
     register: Register, scope: Scope, keys: frozenset[int]
 ) -> tuple[PrintedRows, str]:
-    """Return the rows as READER sees them, and the line that counts them.
+    """Return a register's rows redacted for outsiders, and a line with their count (共12条).
 
     A confidential opinion is only counted: its words and village could give its speaker away.
     """
@@ -79,7 +79,7 @@ def read_bound_rows(
 
 
 def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
-    """Return the rows with the columns that hold something and that READER may see."""
+    """Return a register's table for the volume, without empty columns and private ones."""
     town = scope.township
     printed, count = read_bound_rows(register, scope, keys)
     shown = [
@@ -102,7 +102,7 @@ def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) ->
 
 
 def is_shown(register: Register, column: Column, town: Township) -> bool:
-    """Whether READER sees the column. Free text about a household is as private as its name."""
+    """Whether an outsider may see the column; free text about a household is private."""
     if column.field == "secret":
         return False
     is_about_household = register.personal_data is PersonalData.HOUSEHOLD

@@ -36,7 +36,7 @@ def load_ballot_proof(occasion: PaperContext, poll: Poll) -> BallotProof:
 
 
 def ballots_to_print(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """Until two people have confirmed the names, a ballot is marked as a proof."""
+    """Return each district's ballot, marked 校样 until two people have proofread its names."""
     return tuple(_ballot_or_proof(occasion, contest) for contest in occasion.contests)
 
 

@@ -74,7 +74,10 @@ def read_counts(
 def _read_box(
     key: tuple[Any, str], lines: list[ListLine], stations: list[Station], polls: Mapping[int, Poll]
 ) -> PreviewEntry:
-    """`key` is the district and the box. A district with one box needs no name for it."""
+    """Return the import preview of one ballot box; `key` is (district, box name).
+
+    A district with one box needs no name for it.
+    """
     (district, box_name), first = key, lines[0]
     own = [station for station in stations if district in ("", station.contest.number)]
     matches = [one for one in own if plain(box_name) in {plain(one.place), plain(str(one)), ""}]
@@ -134,7 +137,10 @@ def _read_votes(lines: list[ListLine], notes: list[str]) -> dict[str, list[int]]
 
 
 def _marks_in(line: ListLine) -> Iterator[tuple[str, list[int] | None]]:
-    """In a row without a name, an unknown heading is taken as one."""
+    """Yield (name, [for, against, abstained]) for a row; None in place of unreadable counts.
+
+    In a row without a name, each unknown column heading is taken as a candidate's name.
+    """
     cells, _ = LAYOUT.values_of(line)
     if cells["name"] or cells["for"]:
         yield str(cells["name"] or "").strip(), [int(cells[mark] or 0) for mark in VOTE_FIELDS]

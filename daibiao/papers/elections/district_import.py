@@ -82,7 +82,7 @@ def _number_of(line: ListLine) -> int:
 
 
 def _read_district(lines: list[ListLine], context: ListContext) -> PreviewEntry:
-    """A district with several rows has a village in each."""
+    """Return the import preview of one district; any further rows only add their villages."""
     line = lines[0]
     (cells, flaws), number = DISTRICTS.values_of(line), _number_of(line)
     names = names_in("、".join(dict.fromkeys(str(one.raw.get("villages", "")) for one in lines)))

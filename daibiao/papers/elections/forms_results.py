@@ -53,7 +53,7 @@ def _join_papers(pages: Sequence[Paper]) -> Paper:
 
 
 def build_winner_letters(occasion: PaperContext) -> Paper:
-    """A letter to everybody who was elected; a blank one before that."""
+    """Return a 当选通知书 for each elected deputy, in one paper; a blank one if there are none."""
     elected = [
         (str(c), str(candidate))
         for c in occasion.contests

@@ -146,7 +146,7 @@ def build_eligibility_proof(occasion: PaperContext) -> Paper:
 
 
 def build_objection_decisions(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for each objection on which something was decided, else an empty one."""
+    """Return a form for each decided objection to the voter list, or one blank form."""
     decided = [objection for objection in occasion.records.objections if objection.decision]
     rows = [
         (

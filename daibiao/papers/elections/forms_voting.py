@@ -51,7 +51,7 @@ DEFAULT_BOX_SIZE = 1000  # ballots
 
 
 def build_recommendation_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for everybody whom voters proposed, and an empty one."""
+    """Return a nomination form for each candidate whom voters proposed, and a blank one."""
     proposed = [
         (contest, candidate)
         for contest in occasion.contests
@@ -144,14 +144,14 @@ class BallotSpec:
 
 
 def ballots(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """One ballot for each district: of the round that is to be held, else of the first."""
+    """Return a ballot for each district, for its pending round or else the first."""
     return tuple(
         build_ballot(occasion, next_vote(occasion, contest)) for contest in occasion.contests
     )
 
 
 def next_vote(occasion: PaperContext, contest: Contest) -> BallotSpec:
-    """The round that was begun and is not declared yet, else the first one as it is planned."""
+    """Return the ballot data of a district's undeclared round, or else of its planned first."""
     polls = occasion.records.polls.get(contest.pk, [])
     upcoming = next((poll for poll in polls if poll.declared_on is None), None)
     if upcoming:
@@ -209,7 +209,7 @@ def digest_of(form: PrintedForm) -> str:
 
 
 def build_count_sheets(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """The pages of each box, with room for a mark from every voter for every candidate."""
+    """Return tally sheets for each ballot box, with room to mark every vote for each candidate."""
     pages = []
     for contest in occasion.contests:
         vote = next_vote(occasion, contest)
@@ -329,7 +329,7 @@ def build_chair_script(occasion: PaperContext) -> Paper:
 
 
 def _meetings(occasion: PaperContext) -> Iterator[list[tuple[str, BallotSpec]]]:
-    """For each meeting of voters, (congress, vote) of every ballot, the township's first."""
+    """Yield, for each voters' meeting, its (congress name, ballot) pairs, the township's first."""
     other = find_concurrent_election(occasion.election)
     second = PaperContext(records=ElectionRecords(other), on=occasion.on) if other else occasion
     town, county = (second, occasion) if occasion.is_of_the_county else (occasion, second)

@@ -34,7 +34,7 @@ class PreviewEntry:
 
 
 def entry_from_json(stored: Mapping[str, Any]) -> PreviewEntry:
-    """Rebuild an entry from the output of `Found.as_json`."""
+    """Rebuild an entry from the output of `PreviewEntry.as_json`."""
     questions = [
         ListQuestion(
             question["name"],

@@ -105,7 +105,7 @@ class Layout:
         }
 
     def columns(self, header: TableHeader, chosen: ChosenColumns = NONE_CHOSEN) -> dict[str, int]:
-        """Return each field's column: the chosen one, one of its headings, or a similar one."""
+        """Map each field to a column index: chosen by the user, by heading, or by similarity."""
         columns = {chosen[h.text]: h.column for h in header.headings[::-1] if chosen.get(h.text)}
         if len(columns) < sum(bool(chosen.get(text)) for text in {h.text for h in header.headings}):
             raise Refused("有两栏选成了同一项，请只留一栏。")
@@ -124,7 +124,7 @@ class Layout:
         return columns
 
     def read_headings(self, data: bytes, name: str) -> dict[str, str]:
-        """Return the field of each heading in the file, or "". Raises UnreadableFile."""
+        """Map each heading in the file to its field, or to "". Raises UnreadableFile."""
         fields: dict[str, str] = {}
         for _, header, _ in self._tables(data, name, NONE_CHOSEN):
             names = {column: name for name, column in self.columns(header).items()}
@@ -133,7 +133,7 @@ class Layout:
         return fields
 
     def lines(self, data: bytes, name: str, chosen: ChosenColumns = NONE_CHOSEN) -> list[ListLine]:
-        """Return the lines of every such table. Raises Refused if there is no required column."""
+        """Return the data rows of all matching tables. Raises Refused without a required column."""
         tables = [(*one, self.columns(one[1], chosen)) for one in self._tables(data, name, chosen)]
         if not (whole := [one for one in tables if not one[3].keys().isdisjoint(self.required)]):
             wanted = "或".join(f"“{self.headings[one].aliases[0]}”" for one in self.required)
@@ -143,7 +143,10 @@ class Layout:
     def _tables(
         self, data: bytes, name: str, chosen: ChosenColumns
     ) -> Iterator[tuple[Sheet, TableHeader, list[MarkedRow]]]:
-        """Yield each header with its rows. Without known headings, the first line of words is."""
+        """Yield (sheet, header, rows) for each table in the workbook.
+
+        If no row has known headings, the first row of words without digits is the header.
+        """
         known = {*chosen, *(plain(a) for one in self.headings.values() for a in one.aliases)}
 
         def is_header(row: list[Any]) -> bool:
@@ -218,7 +221,10 @@ def _is_worded(row: list[Any]) -> bool:
 
 
 def _with_district_above(raw: dict[str, Any], above: Mapping[str, Any]) -> dict[str, Any]:
-    """A district and its ballot box are written once over their rows, but not over villages."""
+    """Return the row with its empty district and ballot box copied from the row above.
+
+    Nothing is copied if the row names a different village.
+    """
     if raw.get("contest", "") != "" or raw.get("village", "") not in ("", above.get("village")):
         return raw
     return raw | {n: above[n] for n in ("contest", "station") if n in above and raw[n] == ""}

@@ -31,7 +31,7 @@ AWAY_OR_ILL = "选举期间外出的，或者因病、因残疾不能到场的�
 
 
 def build_nominees_notice(occasion: PaperContext) -> Paper:
-    """Everybody who was proposed: nobody is left out or exchanged (选举法 32)."""
+    """Return the notice that lists all nominees, none omitted or replaced (选举法 32)."""
     # by strokes: the order on the ballot is settled later, and must not change this list
     people = {
         contest: sorted(
@@ -139,7 +139,10 @@ def build_candidates_notice(occasion: PaperContext) -> Paper:
 
 
 def order_of(occasion: PaperContext) -> str:
-    """By strokes; where the province wants it, by votes in districts that had a pre-election."""
+    """Return the phrase that states the candidates' order, such as 按姓名笔画.
+
+    Where the province requires it, districts that had a pre-election order them by votes.
+    """
     by_votes = occasion.records.number("election.order") == BY_VOTES
     has_pre_votes = [
         candidate.pre_votes is not None

@@ -83,7 +83,7 @@ def _invalidity_reason(result: PollResult) -> str:
 
 
 def describe_vacancies(occasion: PaperContext, last: PollResult) -> str:
-    """What happens to the seats that are still empty."""
+    """Return a sentence on a district's unfilled seats and the next vote; "" if all are filled."""
     if last.is_over:
         return f"缺额{last.seats_left}名暂缺。" if last.seats_left else ""
     upcoming = [
@@ -155,7 +155,10 @@ def build_session_notice(occasion: PaperContext) -> Paper:
 
 
 def build_session_results_notice(occasion: PaperContext) -> Paper:
-    """The first session's own 公告, so that there is only one; a placeholder before it exists."""
+    """Return the 公告 of the new congress's first session; a placeholder until it exists.
+
+    It reuses the session's paper, so that there is only one.
+    """
     event = first_session_of(occasion.election)
     content = paper_states(load_meeting_facts(event))["announcement"].content() if event else None
     if isinstance(content, MeetingDraft):

@@ -85,7 +85,7 @@ def _deserialize_block(stored: list[Any]) -> Block:
 
 
 def with_correction(paper: Paper, earlier: Done | None) -> Paper:
-    """Add, before the closing words, which `earlier` issue the notice corrects, and where."""
+    """Return the notice with a paragraph on what changed since its `earlier` issue, if anything."""
     before, now = (
         _lines_by_section(earlier.words if earlier else []),
         _lines_by_section(serialize_notice(paper)),

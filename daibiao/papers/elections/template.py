@@ -56,12 +56,15 @@ class PaperContext:
 
     @property
     def committee(self) -> str:
-        """Each level has a committee of its own (选举法 9)."""
+        """The name of the election committee, which each level has separately (选举法 9)."""
         return f"{self.place}选举委员会"
 
     @property
     def presidium(self) -> str:
-        """Who confirms the deputies (选举法 47): a township has no standing committee."""
+        """The name of the body that confirms the deputies (选举法 47).
+
+        That is a county's standing committee, or a township's presidium.
+        """
         return f"{self.place}人民代表大会{self.confirmer}"
 
     @property

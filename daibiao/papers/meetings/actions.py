@@ -34,7 +34,7 @@ from daibiao.records.events.models import Event, EventKind
 
 
 def save_text(*, township: int, key: str, text: str, by: Author) -> None:
-    """Replace a standing text; an empty one restores the default. Raises ValidationError."""
+    """Save an office's own wording of a built-in text; "" resets it. Raises ValidationError."""
     rows = StandingText.objects.filter(township=township, key=key)
     if text in {"", DEFAULTS[key]}:
         delete(rows=rows, township=township, by=by, verb="drop")
@@ -56,7 +56,7 @@ def save_minutes(*, facts: MeetingFacts, text: str, by: Author) -> None:
 
 @transaction.atomic
 def keep_reports_as_heard(*, event: Event, by: Author) -> None:
-    """At the close: store which report each item was, with its text. Raises NotAllowed."""
+    """At a session's close, store each report's text on its agenda item. Raises NotAllowed."""
     facts = load_meeting_facts(event)
     states = paper_states(facts)
     for result in written_reports.report_items(facts):
@@ -80,9 +80,10 @@ def _point_to_report(facts: MeetingFacts, item: AgendaItem, by: Author) -> None:
 
 @transaction.atomic
 def choose_report(*, item: AgendaItem, report: int, reason: str, by: Author) -> None:
-    """Point an item to one of `list_reports`. Once the session is open, its text is taken now.
+    """Link an agenda item to a report from `list_reports`.
 
-    After the close this is a correction. Raises Refused, MissingReason, NotAllowed.
+    Once the session has opened, the report's text is copied to the item. After the close this is
+    logged as a correction. Raises Refused, MissingReason, NotAllowed.
     """
     facts = load_meeting_facts(item.event)
     result = next((r for r in written_reports.report_items(facts) if r.item == item), None)
@@ -147,7 +148,7 @@ def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> Issue
 
 
 def _number_notice(facts: MeetingFacts, on: date, by: Author) -> str:
-    """The notice's number in the year's series; a corrected notice keeps it."""
+    """Return the notice's serial number, assigning and saving the year's next if it has none."""
     sitting = facts.sitting
     if not sitting.notice_number:
         sitting.notice_number = next(free_numbers(facts.event.township_id, on.year))

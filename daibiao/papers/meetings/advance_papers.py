@@ -42,7 +42,7 @@ def stated_hour(facts: MeetingFacts) -> str:
 
 
 def _calling_hour(facts: MeetingFacts) -> str:
-    """The stated hour, unless deputies who came then would miss the first sitting."""
+    """Return the start time for the notice: the one entered, or the first sitting's if earlier."""
     first = next(iter(facts.timetable.general), None)
     if first is None or first.begins_at is None:
         return stated_hour(facts)
@@ -206,9 +206,10 @@ def build_nominee_list(facts: MeetingFacts) -> MeetingDraft:
 
 
 def _present_posts(facts: MeetingFacts) -> dict[str, str]:
-    """By name: a leading post, else the roster's, else that of an official at the last session.
+    """Map each name to a current post: a leading one, else the roster's, else any other held.
 
-    A head of government need not be a deputy of this congress, so the whole roster counts.
+    The last are those of officials at the previous session. A head of government need not be a
+    deputy of this congress, so the whole roster counts.
     """
     holders = Proposals(facts.event, facts.members).holders[::-1]
     posts = {name: post for post, name in holders if not post.startswith(BODIES)}

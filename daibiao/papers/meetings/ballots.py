@@ -33,7 +33,7 @@ TALLY_LINE = "□" * 10
 
 
 def ballot_order(item: AgendaItem, candidates: Sequence[Candidate]) -> list[str]:
-    """People by strokes, projects as they were listed."""
+    """Return the names in ballot order: people by stroke count, projects as listed."""
     names = [row.name for row in candidates]
     return sort_by_strokes(names) if item.post else names
 

@@ -22,7 +22,10 @@ MAIN_REPORTS: dict[str, tuple[str, ...]] = {
 
 
 def build_booklet(facts: MeetingFacts, states: Sequence[PaperState]) -> Volume:
-    """Before the close it leaves out what depends on the session's course."""
+    """Return the session's papers as one booklet (会议材料汇编) with cover and contents.
+
+    Papers that depend on the session's course are left out until it has closed.
+    """
     leaves: list[Leaf] = []
     contents: list[ContentsLine] = []
     for state in states:

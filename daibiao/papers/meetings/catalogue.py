@@ -42,7 +42,7 @@ class Section(StrEnum):
 
 @dataclass(frozen=True)
 class MeetingPaper:
-    """`key` names it in addresses and among the issued versions."""
+    """A paper that a meeting can `build`; `key` identifies it in URLs and issued versions."""
 
     key: str
     name: str
@@ -51,7 +51,7 @@ class MeetingPaper:
 
     @property
     def is_issuable(self) -> bool:
-        """Requests, scripts and forms are working papers and have no versions."""
+        """Whether it is issued in versions; requests, scripts and forms are not."""
         return self.section not in {Section.REQUESTS, Section.SCRIPTS, Section.FORMS}
 
 
@@ -62,7 +62,10 @@ def list_meeting_papers(facts: MeetingFacts) -> dict[str, MeetingPaper]:
 
 
 def _requests(facts: MeetingFacts) -> Iterator[MeetingPaper]:
-    """Once the session is held, its records no longer say what was asked beforehand."""
+    """Yield the request and the decision to convene a session, only before it is held.
+
+    Afterwards its records no longer say what was asked beforehand.
+    """
     if facts.is_session and not facts.is_held:
         build = partial(advance_papers.build_request, facts)
         yield MeetingPaper("request", "召开会议的请示", Section.REQUESTS, build)

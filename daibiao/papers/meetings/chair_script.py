@@ -95,7 +95,10 @@ def _script(
 
 
 def _adjournment(facts: MeetingFacts, sitting: SessionSitting | None) -> str:
-    """The end of a sitting, with the presidium's if that follows, and the next for all."""
+    """Return the chair's words that close a sitting and announce the next ones.
+
+    They name the presidium's sitting if that follows directly, and the next for all deputies.
+    """
     if sitting is None:
         return "会议到此结束。"
     sittings = facts.timetable.sittings
@@ -204,13 +207,13 @@ def _balloting(facts: MeetingFacts, item: AgendaItem, kinds: int = 1) -> str:
 
 
 def _counter_lines(facts: MeetingFacts) -> Iterator[str]:
-    """The names before a ballot, where no item adopts them."""
+    """Yield the announcement of scrutineers and tellers, unless an agenda item adopts them."""
     if facts.counters and not any(result.item.topic == Topic.METHOD for result in facts.results):
         yield f"现在宣布监票、计票人员名单。{facts.counters}。"
 
 
 def _present_motion(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
-    """Say what is put to the vote. Lists are read by the chair, longer texts by the staff."""
+    """Yield the script that presents a motion; the chair reads lists, the staff longer texts."""
     if item.topic in SLATE_POSTS:
         names = sort_by_strokes(map(str, item.candidates.all()))
         yield (
@@ -286,7 +289,10 @@ def _election_lines(facts: MeetingFacts, results: Sequence[VoteResult]) -> Itera
 
 
 def _later_round_lines(facts: MeetingFacts, items: Sequence[AgendaItem]) -> Iterator[str]:
-    """What to read if a count leaves places open. A tie needs more names than places."""
+    """Yield the script for a tie or for unfilled places, to be read only if needed.
+
+    The part on a tie is omitted if there are no more candidates than places.
+    """
     first = items[0]
     post, won = first.post and BLANK * 2, _terms(first)[2]
     if any(not 0 < len(nominees(item)) <= (item.places or 1) for item in items):
@@ -310,7 +316,7 @@ def _open_show_of_hands(facts: MeetingFacts) -> list[str]:
 
 
 def _show_of_hands(facts: MeetingFacts, result: VoteResult, index: int) -> list[str]:
-    """The congress's decision to hold round `index` at this session, with its count once known."""
+    """Return the script for the vote on holding round `index` now, with its count if known."""
     if index >= len(result.votes):
         return _open_show_of_hands(facts)
     hands = result.votes[index].hands_for_round or BLANK

@@ -8,7 +8,7 @@ from daibiao.papers.meetings.drafts import BLANK, MeetingDraft, day_or_blank
 
 
 def build_commendation(award: Award) -> MeetingDraft:
-    """Return the decision for all awards of this one's day and awarding body, by their titles."""
+    """Return the 表彰决定 listing all awards of the same day and body, grouped by award title."""
     together = Award.objects.counted().filter(
         township=award.township_id, awarded_on=award.awarded_on, body=award.body
     )

@@ -50,7 +50,7 @@ def _issuer(facts: MeetingFacts) -> str:
 def _winners_and_decisions(
     facts: MeetingFacts,
 ) -> tuple[dict[tuple[str, bool], list[str]], list[str]]:
-    """Names by post and whether it was a by-election, and the titles of what was adopted.
+    """Return the winners' names by (post, is a by-election), and the adopted decisions' titles.
 
     They come from the votes, or are as typed in the register if there are none.
     """
@@ -79,7 +79,10 @@ def _describe_winners(facts: MeetingFacts, names: str, post: str, *, is_by_elect
 
 
 def build_announcement(facts: MeetingFacts) -> MeetingDraft:
-    """It has no letterhead, and gets its number when it is issued."""
+    """Return the session's announcement of results (公告), without letterhead or number.
+
+    It gets its number when it is issued.
+    """
     winners, titles = _winners_and_decisions(facts)
     resigned = "".join(
         "会议决定接受{辞职人}辞去{职务}职务的请求。".format_map(resignation_values(facts, r.item))

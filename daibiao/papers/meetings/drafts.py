@@ -22,7 +22,10 @@ CELL_PADDING = 2
 
 @dataclass(frozen=True, kw_only=True)
 class MeetingDraft:
-    """Each line of `body` is a paragraph; consecutive lines with tabs are a table."""
+    """A meeting's paper as plain text fields, which can be stored and compared.
+
+    Each line of `body` is a paragraph; consecutive lines with tabs are a table.
+    """
 
     title: str
     body: str
@@ -37,7 +40,7 @@ class MeetingDraft:
 
     @property
     def statements(self) -> list[str]:
-        """What the paper says, without the parts that come from issuing it."""
+        """The title, subtitle, addressee and body lines, without number, date and letterhead."""
         return [self.title, self.subtitle, self.addressee, *self.body.splitlines()]
 
     def paper(self) -> Paper:
@@ -95,7 +98,7 @@ def numbered(lines: Iterable[object]) -> str:
 
 
 def sections(parts: Mapping[str, str]) -> str:
-    """The texts that are not empty under numbered headings; a single one needs none."""
+    """Join the non-empty texts under numbered headings; a single text gets no heading."""
     filled = {heading: text for heading, text in parts.items() if text}
     if len(filled) == 1:
         return "".join(filled.values())

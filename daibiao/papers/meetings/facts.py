@@ -42,10 +42,10 @@ _SHORT_NAME = re.compile(r"(\d{4}年)?(?:第([1-9]\d?|[一二三四五六七八�
 
 @dataclass(frozen=True, kw_only=True)
 class MeetingFacts:
-    """The records of one meeting.
+    """The records of one meeting, loaded once for all its papers.
 
     `names` maps person keys to display names that distinguish namesakes. `texts` are the office's
-    own standing texts.
+    replacements for built-in wordings.
     """
 
     event: Event
@@ -81,7 +81,10 @@ class MeetingFacts:
         return f"{self.town}{term}人大主席团{year}{ordinal}会议"
 
     def _keeps_short_name(self) -> bool:
-        """A street has no congress, and what was issued under the short name must stay valid."""
+        """Whether a title such as 第1次主席团会议 must not be expanded to the full name.
+
+        A street has no congress, and what was issued under the short name must stay valid.
+        """
         if self.event.township.kind == TownshipKind.STREET:
             return True
         wordings = list(self.event.issued_papers.values_list("wording", flat=True))
@@ -156,7 +159,7 @@ class MeetingFacts:
 
     @cached_property
     def has_assumed_decisions(self) -> bool:
-        """Whether the minutes were signed with the presidium's usual decisions, and keep them."""
+        """Whether the minutes were signed in an old wording that assumes presidium decisions."""
         if not self.sitting.signed_on:
             return False
         signed = self.event.issued_papers.filter(kind="minutes")
@@ -164,7 +167,7 @@ class MeetingFacts:
 
     @cached_property
     def typed_row(self) -> PresidiumMeeting | None:
-        """The meeting's row in the register, unless its minutes were signed without it."""
+        """A presidium meeting's register row; None if its minutes were signed without it."""
         if self.is_session:
             return None
         if self.sitting.signed_on:
@@ -176,14 +179,14 @@ class MeetingFacts:
 
     @property
     def was_held_on_paper(self) -> bool:
-        """Whether its day is past with attendance or a decision, though nobody opened it here."""
+        """Whether it is past and has attendance or a decision, but was never opened in the app."""
         if self.sitting.opened_at or self.days[1] >= timezone.localdate():
             return False
         row = self.typed_row
         return bool(self.present_at(None) or (row and (row.present or row.decision)))
 
     def has_draft(self, item: AgendaItem) -> bool:
-        """Whether a draft resolution is put to the vote. One named at the close had no draft."""
+        """Whether an item votes on a draft resolution; one titled only at the close does not."""
         if not item.decision or item.chooses:
             return False
         return item.pk not in self.bills or item.decision != resolution_title(self.bills[item.pk])
@@ -231,7 +234,7 @@ class MeetingFacts:
         return self.fiscal_topics == {Topic.ACCOUNTS} and not self.has_former_wording
 
     def paper_name(self, item: AgendaItem) -> str:
-        """The name of the paper that an item's kind brings."""
+        """Return the name of the paper for an agenda item's topic, such as 决算审查报告."""
         if item.topic == Topic.BUDGET_REVIEW and self.reviews_only_accounts:
             return "决算审查报告"
         return item.get_topic_display()
@@ -286,7 +289,7 @@ class MeetingFacts:
 
     @property
     def unexplained(self) -> list[str]:
-        """Who was expected and is neither present, on leave nor absent."""
+        """The names of the members who are not marked as present, on leave or absent."""
         return [self.names[pk] for pk in sorted(self.members - {row.who for row in self.roll})]
 
     @property
@@ -312,7 +315,7 @@ class MeetingFacts:
         return f"{congress}{mark}\n{meeting}{subject}"
 
     def text(self, key: str, values: Mapping[str, object] | None = None) -> str:
-        """The standing text of that key, filled in."""
+        """Return the office's or else the default text template `key`, with values filled in."""
         common = {"会议": self.name, "乡镇": self.town}
         return fill(self.texts.get(key, DEFAULTS[key]), {**common, **(values or {})})
 

@@ -29,9 +29,9 @@ USUAL_OCCASION = "{office}组织代表开展了“{title}”监督活动"
 
 @dataclass(frozen=True)
 class UnitLetters:
-    """The follow-ups of one source that one unit has, without the dropped ones.
+    """The follow-up tasks from one event or report that one unit must handle, except dropped ones.
 
-    `source_items` are all those of the source, whoever has them now.
+    `source_items` are all the tasks from that event or report, whichever unit has them now.
     """
 
     unit: str
@@ -48,7 +48,7 @@ class UnitLetters:
 
 
 def letters_by_unit(items: Sequence[FollowUp]) -> dict[str, UnitLetters]:
-    """Group the follow-ups of one source by the name of their unit."""
+    """Group the handed-over follow-up tasks of one event or report by responsible unit."""
     handed = [item for item in items if item.handed_over_on and item.state is not State.DROPPED]
     return {
         unit: UnitLetters(unit, [item for item in handed if item.unit == unit], items)
@@ -70,7 +70,7 @@ def _last_handed_on(histories: Sequence[History], today: date) -> date:
 
 
 def _held_on(letters: UnitLetters, day: date) -> list[History]:
-    """Return what the unit had on that day, even if it was reassigned or dropped later."""
+    """Return the unit's follow-up tasks as of `day`, even if reassigned or dropped later."""
     then = [history_of(item, day) for item in letters.source_items]
     held = letters_by_unit([one.item for one in then])[letters.unit].items
     return [one for one in then if one.item in held]
@@ -82,7 +82,7 @@ def _heading(source: SourceRecord, ending: str) -> str:
 
 
 def _hand_over(histories: Sequence[History], source: SourceRecord, today: date) -> Paper:
-    """A letter that is printed again says what it said then, so it has no later deadline."""
+    """Return the letter that hands tasks to a unit, with the deadlines as originally set."""
     first = histories[0].item
     kind, office = source_kind(first.book), office_of(first.township)
     steps = [(one.item, step) for one in histories if (step := one.latest(*SETS_UNIT))]
@@ -127,7 +127,7 @@ def _terms(history: History, today: date) -> Iterator[str]:
 
 
 def _reply(histories: Sequence[History], source: SourceRecord, today: date) -> Paper:
-    """Only the unit's own words of the present round stand over its seal."""
+    """Return a unit's reply letter, using only its own words from the current round of handling."""
     first = histories[0].item
     answers = [one.in_round(Verb.ANSWER, Verb.PROGRESS) for one in histories]
     blocks = [body(f"现将“{source.title}”交办的{len(histories)}个事项的办理情况答复如下：")]

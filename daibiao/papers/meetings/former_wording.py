@@ -26,7 +26,7 @@ def bill_title(item: AgendaItem) -> str:
 
 
 def fiscal_topics(agenda: Sequence[AgendaItem]) -> set[str]:
-    """What the titles of the resolutions on the budget ask the congress to approve."""
+    """Return which of budget, adjustment and final accounts the resolutions' titles name."""
     asked = "".join(item.decision for item in agenda if item.topic == Topic.BUDGET)
     words = {"决算": Topic.ACCOUNTS, "调整": Topic.ADJUSTMENT, "预算": Topic.BUDGET}
     topics: set[str] = {topic for word, topic in words.items() if word in asked}

@@ -18,7 +18,7 @@ MAX_QUOTED_LENGTH = 200
 
 @dataclass(frozen=True)
 class _Task:
-    """One unit's part in one suggestion."""
+    """One unit's role, leading or assisting, in handling one suggestion."""
 
     paper: Suggestion
     part: Part
@@ -41,7 +41,10 @@ def build_hand_over_letters(facts: MeetingFacts) -> list[MeetingDraft]:
 
 
 def _tasks_of(paper: Suggestion) -> Iterator[tuple[HandlingUnit, _Task]]:
-    """An imported suggestion names its units in its own columns and has no handlings."""
+    """Yield (unit, task) for each unit that leads or assists on a suggestion.
+
+    An imported suggestion names its units in its own columns and has no handlings.
+    """
     active = {row.unit: row for row in paper.handlings.all() if row.ended_on is None}
     assisting = [unit for unit, row in active.items() if row.part == Part.ASSIST]
     for unit in dict.fromkeys((paper.lead_unit, paper.assist_unit, *assisting)):

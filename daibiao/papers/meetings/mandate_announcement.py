@@ -33,7 +33,10 @@ def is_announced(row: object) -> bool:
 
 
 def build_mandate_announcement(change: MandateChange, today: date) -> MeetingDraft:
-    """Return the announcement as of its recorded day; without one, as of today and undated."""
+    """Return the 公告 that a deputy's mandate has ended, naming any successor.
+
+    It is as of its recorded day; without one, as of today and undated.
+    """
     town, ended_on = change.township, change.seat_ends_on or today
     day = max(change.announced_on or today, ended_on)
     term = term_name(town.pk, ended_on - timedelta(days=1))

@@ -39,7 +39,7 @@ VOTE_COUNT = re.compile(r"\d+票")
 
 @dataclass(frozen=True)
 class MergedText:
-    """`lapsed` are the clerk's paragraphs that gave way to new facts."""
+    """The merged minutes; `lapsed` are the clerk's paragraphs that changed records replaced."""
 
     text: str
     lapsed: tuple[str, ...] = ()
@@ -92,7 +92,7 @@ def current_minutes(facts: MeetingFacts) -> MergedText:
 
 
 def find_contradictions(facts: MeetingFacts) -> list[str]:
-    """Recorded counts and winners that the edited minutes do not state."""
+    """Return a message for each recorded count or winner missing from the edited minutes."""
     if not facts.sitting.minutes:
         return []
     text = current_minutes(facts).text
@@ -109,7 +109,7 @@ def find_contradictions(facts: MeetingFacts) -> list[str]:
 
 
 def find_absent_scrutineers(facts: MeetingFacts) -> list[str]:
-    """Scrutineers whom the roll does not have present; the minutes would say both."""
+    """Return a warning for each scrutineer whom the roll call does not show as present."""
     if not facts.roll:
         return []
     named = split_names(f"{facts.sitting.chief_scrutineer}、{facts.sitting.scrutineers}")
@@ -149,7 +149,7 @@ def build_minutes(facts: MeetingFacts) -> MeetingDraft:
 
 
 def _format_meeting_time(facts: MeetingFacts) -> str:
-    """Clock times appear only if they were recorded on the day itself."""
+    """Return the meeting's dates, with clock times only if recorded on the day itself."""
     (first, last), sitting = facts.days, facts.sitting
     opened, closed = (
         format_time(at) if at and timezone.localdate(at) == day else ""
@@ -216,7 +216,10 @@ def _proceedings(facts: MeetingFacts) -> Iterator[str]:
 
 
 def _typed_proceedings(facts: MeetingFacts) -> Iterator[str]:
-    """The register's topics if there is no agenda, and its decision unless votes replace that."""
+    """Yield the topics and decision typed in the presidium's register, as lines of minutes.
+
+    Topics appear only without an agenda, and the decision only if no vote passed.
+    """
     row = facts.typed_row
     if row is None:
         return
@@ -239,7 +242,7 @@ def _sitting_line(facts: MeetingFacts, sitting: SessionSitting) -> str:
 
 
 def _derived_lines(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
-    """What follows from the other items: the presidium's decisions, and who swore."""
+    """Yield an item's minutes that follow from other items: presidium decisions and oaths."""
     if facts.sitting.has_brief_minutes or not facts.is_held:
         return
     for matter in business_of(facts, item):

@@ -40,7 +40,7 @@ CONFIDENTIAL = "反映人要求保密，请不要打听、议论是谁反映的�
 
 
 def has_slip(opinion: Opinion) -> bool:
-    """Return whether the opinion was handed over within the town, and stands by itself."""
+    """Return whether an opinion gets a 交办单: handed over within the town, and not merged."""
     is_handed = opinion.handed_over_on and opinion.route in {"", Route.TOWNSHIP, Route.VILLAGE}
     return bool(is_handed) and opinion.standing == Standing.CONFIRMED and not opinion.merged_into_id
 
@@ -157,7 +157,7 @@ def _origin(opinion: Opinion) -> list[Fact]:
 
 
 def _words(opinion: Opinion, rework: Rework | None) -> Iterator[Fact]:
-    """Yield what the speaker has said, or the clerk's summary, without names and telephones."""
+    """Yield (label, redacted text) for what the resident said, or for the clerk's summary of it."""
     added = "\n".join(f"{day}：{text}" for day, text in parse_additions(opinion))
     words = {
         "反映内容": opinion.content,

@@ -14,7 +14,7 @@ from daibiao.records.congress.roles import nominees
 
 @dataclass(frozen=True)
 class Business:
-    """One matter: what the chair `says` of it, and what the minutes say.
+    """One matter for a presidium sitting: what the chair `says`, and what the minutes record.
 
     `records` has only what was entered, or what a vote of the congress implies, and may be empty.
     `assumed` is the usual decision, which minutes signed under an earlier wording state.
@@ -27,10 +27,10 @@ class Business:
 
 
 def business_of(facts: MeetingFacts, item: AgendaItem) -> list[Business]:
-    """The matters behind the first item of a presidium sitting; none for any other item.
+    """Return the matters that a presidium sitting decides, for its first agenda item; else [].
 
     The sitting before the opening arranges the session, and the last before the closing plenary
-    settles what is put to the vote.
+    decides what is put to the vote.
     """
     sitting = item.sitting
     if sitting is None or sitting.is_for_all or item.speaker:
@@ -56,14 +56,21 @@ def _key_sittings(facts: MeetingFacts) -> tuple[SessionSitting | None, SessionSi
 
 
 def describe_deadline(facts: MeetingFacts) -> str:
-    """Until when bills and nominations are taken: as set, or until the presidium reviews them."""
+    """Return the sentence that gives the deadline for bills and nominations.
+
+    Unless one was set, it is the start of the presidium sitting that reviews them.
+    """
     review = _key_sittings(facts)[1]
     moment = facts.sitting.deadline or (format_moment(review) if review else BLANK * 2)
     return f"代表提出议案{'和联名提名候选人' if facts.elections else ''}的截止时间为{moment}。"
 
 
 def describe_candidates(facts: MeetingFacts, *, joint: bool | None = None) -> str:
-    """Each post with its candidates; `joint` as in `nominees`. A post with none has a blank."""
+    """Return a text that lists each post's candidates, with a blank where there are none.
+
+    With `joint` True, list only deputies' joint nominations and omit posts without any; with False,
+    only the other candidates.
+    """
     names = {
         item.post: "、".join(ballot_order(item, nominees(item, joint=joint)))
         for item in facts.elections
@@ -144,6 +151,6 @@ def _submit_bills(facts: MeetingFacts, items: Sequence[AgendaItem]) -> str:
 
 
 def _submit_drafts(facts: MeetingFacts, items: Sequence[AgendaItem]) -> str:
-    """The same for draft resolutions."""
+    """Return the words that put these items' draft resolutions to the vote; "" if none."""
     drafts = "".join(f"《{item.decision}（草案）》" for item in items if facts.has_draft(item))
     return f"将{drafts}提请大会表决。" if drafts else ""

@@ -37,7 +37,7 @@ CLOSINGS = {
 
 @dataclass(frozen=True)
 class Sheet:
-    """What both printed forms show. `names` stand for the rows, which may not be stored yet."""
+    """The data for a rating meeting's ballot and tally sheet; `names` are those to be rated."""
 
     meeting: RatingMeeting
     town: str
@@ -113,7 +113,7 @@ def _result(entry: RegisterRow, column: str) -> object:
 def build_feedback_letters(
     meeting: RatingMeeting, known: TownLookups, today: date
 ) -> list[MeetingDraft]:
-    """Return a letter for each row that has a result. It tells nobody of the others' results."""
+    """Return a letter to each rated deputy or unit, stating only its own result."""
     town, kind = known.township, meeting.kind
     letterhead = own_texts(town.pk).get("letterhead", "")
     return [
@@ -131,7 +131,7 @@ def build_feedback_letters(
 
 
 def _closing(entry: RegisterRow, known: TownLookups) -> str:
-    """What is asked of the addressee; of a unit with the opinions and their deadline."""
+    """Return a feedback letter's closing request; for a unit, with any opinions and deadline."""
     opinions = opinions_of(entry) if entry.slug == UNITS.slug else []
     if not opinions:
         return CLOSINGS[KINDS[entry.slug]]

@@ -33,7 +33,7 @@ YEAR = re.compile(r"\d{4}(?=年)")
 
 
 def usual_wording(facts: MeetingFacts, result: VoteResult) -> str:
-    """The text of a resolution for which the office has written none. What is unknown is blank."""
+    """Return the default text of a resolution, with blanks for what is unknown."""
     item = result.item
     if item.post:
         return f"{facts.name}依法进行了选举。{describe_outcome(result)}"
@@ -64,7 +64,7 @@ def resignation_values(facts: MeetingFacts, item: AgendaItem) -> dict[str, str]:
 
 
 def describe_proposers(bill: Bill) -> str:
-    """As in 王建国等6名代表联名. Signers who were not entered are not counted as none."""
+    """Return a phrase like 王建国等6名代表联名, with a blank count if no cosigner is entered."""
     signers = {*bill.cosponsors.values_list("pk", flat=True), bill.lead_id} - {None}
     count = len(signers) if len(signers) > 1 else BLANK
     return f"{bill.lead or BLANK}等{count}名代表联名"
@@ -93,7 +93,7 @@ def _usual_subject(facts: MeetingFacts, item: AgendaItem) -> str:
 
 
 def _subject(facts: MeetingFacts, item: AgendaItem) -> str:
-    """What the kind approves; unknown where the resolution's title contradicts that."""
+    """Return what a resolution approves, by its topic; a placeholder if its title disagrees."""
     subject = _usual_subject(facts, item)
     other_years = set(YEAR.findall(item.decision)) - set(YEAR.findall(subject))
     if item.topic in FISCAL_TOPICS and (other_years or title_suggests(item)):
@@ -104,7 +104,7 @@ def _subject(facts: MeetingFacts, item: AgendaItem) -> str:
 
 
 def _find_named_report(facts: MeetingFacts, item: AgendaItem) -> tuple[str, str] | None:
-    """Return the name and speaker of the one report that the agenda quotes and the title names."""
+    """Return (name, speaker) of the one report on the agenda that a resolution names, or None."""
     if item.topic not in HEARD_AS or title_suggests(item):
         return None
     named = {
@@ -123,7 +123,11 @@ def _key_words(title: str) -> str:
 
 
 def _on_named_report(facts: MeetingFacts, item: AgendaItem, name: str, speaker: str) -> str:
-    """Accounts are approved if the report is on their year; otherwise the report as a whole."""
+    """Return the text of a resolution on a report that its title names.
+
+    A budget or accounts are named as approved only if the report is on their year; otherwise that
+    is left as a placeholder.
+    """
     report, subject = f"《{name}》", _usual_subject(facts, item)
     if item.topic in FISCAL_TOPICS:
         years = YEAR.findall(subject)

@@ -151,7 +151,7 @@ def _bills_of(event: Event, items: Sequence[AgendaItem]) -> QuerySet[Bill]:
 
 
 def check_listed_bills(event: Event, items: Sequence[AgendaItem]) -> list[str]:
-    """A sentence for each bill that was put on the session's agenda and has none of its `items`."""
+    """Return a warning for each bill accepted for the agenda that has no agenda item yet."""
     if event.kind != EventKind.SESSION:
         return []
     linked = [item.row for item in items if item.book == "bills"]
@@ -219,7 +219,7 @@ def _budget_table(budget: Budget, headings: Mapping[str, str]) -> str:
 
 
 def _describe_totals(budget: Budget, stage: str, verb: str, base: Budget, than: str) -> str:
-    """Revenue and spending at a stage, each against `base`'s adjusted budget where known."""
+    """Return a sentence on revenue and spending at a stage, as a share of `base`'s budget."""
     clauses = []
     for side in Side:
         amount, planned = budget.total(side, stage), base.total(side, "adjusted")
@@ -251,7 +251,10 @@ def _review_past_year(
 
 
 def _outturn_stage(facts: MeetingFacts, last: Budget) -> str:
-    """Before 执行数 had a column, an office typed it as 决算数."""
+    """Return the column with last year's outturn: "executed", or "settled" for old meetings.
+
+    Before 执行数 had a column, an office typed it as 决算数.
+    """
     has_executed = any(line.executed is not None for line in last.lines)
     return "settled" if facts.has_former_wording and not has_executed else "executed"
 
@@ -282,7 +285,7 @@ def _budget_in_force(budget: Budget) -> str:
 
 
 def build_budget_review(facts: MeetingFacts, result: VoteResult | None = None) -> MeetingDraft:
-    """On what the session approves: an adjustment, final accounts, or the year's budget.
+    """Return the review report on the budget, adjustment or final accounts before the session.
 
     `result` is the report's item on the agenda; without one it is dated on the last day.
     """

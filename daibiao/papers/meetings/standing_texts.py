@@ -26,7 +26,7 @@ DEFAULTS: dict[str, str] = {key: entry["text"] for key, entry in _TABLE.items()}
 
 
 def own_texts(township: int) -> dict[str, str]:
-    """The texts that an office has replaced, by key."""
+    """Return an office's replacements for the built-in wordings of meeting papers, by key."""
     return dict(StandingText.objects.filter(township=township).values_list("key", "text"))
 
 

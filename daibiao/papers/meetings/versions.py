@@ -59,7 +59,7 @@ class PaperState:
 
     @cached_property
     def is_outdated(self) -> bool:
-        """Whether the facts have changed since it was issued; new standing texts do not count."""
+        """Whether the records changed since it was issued; edits of text templates do not count."""
         facts = self.facts
         if not self.versions:
             # Minutes signed before versions were kept.
@@ -90,7 +90,7 @@ class PaperState:
         return now.statements != then.statements
 
     def _outcomes_in(self, draft: MeetingDraft) -> set[str]:
-        """What a reworded paper must still say, such as its winners, in whatever words."""
+        """Return a paper's key facts, such as winners, to compare it across wording changes."""
         if self.key == "notice":  # it used to give the stated hour even after the first sitting
             stated = format_meeting_time(self.facts, stated_hour(self.facts))
             called = format_meeting_time(self.facts)
@@ -120,7 +120,7 @@ class PaperState:
 
     @property
     def draft_mark(self) -> str:
-        """What marks a paper that awaits its number, the close or a new issue; else empty."""
+        """A label such as （草稿，尚未印发） for a paper that is not final; otherwise ""."""
         sitting = self.facts.sitting
         is_open = not (sitting.closed_at or sitting.signed_on or self.versions)
         if self.key == "minutes" and is_open and not self.facts.was_held_on_paper:
@@ -132,7 +132,7 @@ class PaperState:
         return f"（更正稿，尚未{'签字' if self.key == 'minutes' else '印发'}）"
 
     def content(self) -> Content:
-        """The last issued version while it holds, else the paper as the records give it now.
+        """Return the last issued version if still valid, else the paper built from the records.
 
         A paper with a `draft_mark` has no letterhead, number or date of issue.
         """

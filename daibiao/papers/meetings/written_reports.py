@@ -43,9 +43,10 @@ def _candidates(facts: MeetingFacts) -> QuerySet[Report]:
 
 
 def list_reports(facts: MeetingFacts, topic: str) -> list[Report]:
-    """The office's reports of a kind whose period ends near the session, the likeliest first.
+    """Return the office's reports on a topic that a session may hear, the likeliest first.
 
-    Signed ones come before drafts. A first session hears only one on the term that has ended.
+    Their period must end near the session, and signed ones come before drafts. The work report of a
+    first session must cover several years.
     """
     kind = Q(form="suggestions")
     if topic == Topic.OWN_WORK:
@@ -69,27 +70,27 @@ def _is_signed(report: Report) -> bool:
 
 
 def describe_report(report: Report) -> str:
-    """A report from `list_reports` or `find_report`, told apart from its namesakes."""
+    """Return a report's name with its state and edit date, to tell it from others of that name."""
     edited_on = format_month_day(timezone.localdate(report.edited_at))
     return f"{report}（{'已定稿' if _is_signed(report) else '草稿'}，{edited_on}修改）"
 
 
 def report_items(facts: MeetingFacts) -> list[VoteResult]:
-    """For each of the written reports, the first item of its kind."""
+    """Return the first agenda item for the presidium's work report and for that on suggestions."""
     own = (r for r in reversed(facts.results) if not _is_from_government(facts, r.item))
     first = {result.item.topic: result for result in own}
     return [first[topic] for topic in WRITTEN_TOPICS if topic in first]
 
 
 def _is_from_government(facts: MeetingFacts, item: AgendaItem) -> bool:
-    """Whether the agenda names the government's report, for which the presidium's is no paper."""
+    """Whether an item is the government's report on suggestions, not written by this office."""
     if item.report or item.report_text or facts.has_former_wording:
         return False
     return item.topic == Topic.SUGGESTIONS and bool(BY_GOVERNMENT.search(item.title))
 
 
 def find_report(facts: MeetingFacts, item: AgendaItem) -> Report | None:
-    """The report that the item points to; until it does, the likeliest that the session had."""
+    """Return the report linked to an agenda item, else the likeliest one made in time, or None."""
     if item.report:
         return _candidates(facts).filter(pk=item.report).first()
     if item.report_text:
@@ -120,7 +121,7 @@ def has_text(facts: MeetingFacts, item: AgendaItem) -> bool:
 
 
 def build_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
-    """The text that was heard, else the office's report, else one drafted from the register."""
+    """Return an item's report: as stored at the session, else the office's, else a new draft."""
     item = result.item
     if item.report_text:
         return MeetingDraft(**item.report_text)

@@ -29,9 +29,9 @@ from daibiao.text.documents.boards import Board, BoardKind
 
 @dataclass(frozen=True)
 class Choice:
-    """Which boards to print, and the `year` and `deeds` of 代表履职情况.
+    """Which wall boards to print, and for 代表履职情况 its `year` and achievements (`deeds`).
 
-    Without `deeds`, those that were printed last stay.
+    With `deeds` None, those that were printed last are kept.
     """
 
     year: int
@@ -40,7 +40,10 @@ class Choice:
 
 
 def print_wall(*, home: Home, choice: Choice, on: date, site: str, by: Author) -> list[Board]:
-    """Return the boards with their editions; a home without a code gets one. Raises NotAllowed."""
+    """Build a home's chosen boards and record their editions. Raises NotAllowed.
+
+    A home without a QR code gets one.
+    """
     create_wall_codes(homes=[home], by=by)
     prints = newest_prints(home.township, [home])
     deeds = printed_deeds(prints, choice.year) if choice.deeds is None else choice.deeds
@@ -50,9 +53,9 @@ def print_wall(*, home: Home, choice: Choice, on: date, site: str, by: Author) -
 
 @transaction.atomic
 def print_boards(*, home: Home, boards: Iterable[Board], on: date, by: Author) -> list[Board]:
-    """Return the boards as they are to be printed, each with its edition, and record new editions.
+    """Return the boards ready to print, recording a new edition of each one that changed.
 
-    Unchanged contents keep theirs. Raises NotAllowed.
+    Raises NotAllowed.
     """
     by.must_write(home.township_id)
     rows = BoardPrint.objects.filter(board__home=home).select_related("board").order_by("pk")
@@ -69,7 +72,7 @@ def print_boards(*, home: Home, boards: Iterable[Board], on: date, by: Author) -
 def hang_prints(
     *, home: Home, kinds: Collection[BoardKind], on: date, by: Author
 ) -> list[WallBoard]:
-    """Hang the newest printings of these kinds, and return those that did not hang yet."""
+    """Record the newest printings of these board types as hung; return those newly hung."""
     return [
         hang_board(board=row.board, on=max(on, row.printed_on), by=by)
         for row in newest_prints(home.township, [home])
@@ -84,7 +87,7 @@ def _is_gone(row: BoardPrint) -> bool:
 
 @transaction.atomic
 def create_wall_codes(*, homes: Iterable[Home], by: Author) -> None:
-    """Every home that has no code for its wall gets one. Raises NotAllowed."""
+    """Create a QR code for each home that has no active one. Raises NotAllowed."""
     for home in homes:
         by.must_write(home.township_id)
         if not Door.objects.filter(home=home, closed_on=None).exists():
@@ -93,7 +96,7 @@ def create_wall_codes(*, homes: Iterable[Home], by: Author) -> None:
 
 @transaction.atomic
 def change_code(*, home: Home, old: str, on: date, by: Author) -> bool:
-    """End a code that is misused and give the home a new one; False where it had ended already.
+    """Revoke a home's QR code `old` and create a new one; False if it was already revoked.
 
     Raises NotAllowed.
     """

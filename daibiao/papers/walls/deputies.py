@@ -28,7 +28,10 @@ MAX_VILLAGES = 2
 
 @dataclass(frozen=True, kw_only=True)
 class ListedDeputy:
-    """A deputy on the page behind a code. `area` and `duty` say households and reception days."""
+    """A deputy as shown on a home's public QR page.
+
+    `area` describes the deputy's paired households, and `duty` the reception days.
+    """
 
     name: str
     mandate: str
@@ -39,7 +42,7 @@ class ListedDeputy:
 
 
 class PublicDeputies:
-    """The deputies of some homes of one township on a day; each part is read once, if needed."""
+    """Lazily loads the public details of the deputies of some homes of one town, as of a day."""
 
     def __init__(self, homes: Sequence[Home], on: date) -> None:
         self.homes, self.on, self.town = homes, on, homes[0].township
@@ -47,7 +50,7 @@ class PublicDeputies:
 
     @cached_property
     def hide(self) -> Callable[[str], str]:
-        """The filter for typed texts, which may name a resident or a mobile number."""
+        """A function that masks residents' names and mobile numbers in free text."""
         return partial(Reader(OUTSIDER, [self.town.pk]).star, kinds={NumberKind.MOBILE})
 
     @cached_property

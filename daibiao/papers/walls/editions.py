@@ -65,7 +65,7 @@ def newest_prints(town: Township, homes: Sequence[Home] | None = None) -> list[B
 
 
 def editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[BoardPrint]]:
-    """Return, for each board, the printing that hangs and then the newest, if that is another."""
+    """Return, for each board, a list of the hanging printing and any newer one not yet hung."""
     prints = BoardPrint.objects.filter(
         board__home__township=town,
         board__taken_down_on=None,
@@ -83,12 +83,12 @@ def editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[B
 
 
 def kind_of(printed: BoardPrint) -> BoardKind:
-    """One without a kind is the single board of earlier releases; 代表公示栏 replaces it."""
+    """Return a printing's board type; ROSTER for the single board of earlier releases."""
     return BoardKind(printed.contents.get("kind", BoardKind.ROSTER))
 
 
 def printed_deeds(prints: Iterable[BoardPrint], year: int) -> list[str] | None:
-    """Return the titles of the matters on a home's printed board of that year; None without one."""
+    """Return the achievements' titles on a year's printed 代表履职情况 board; None if unprinted."""
     for printed in prints:
         if kind_of(printed) is BoardKind.WORK and printed.contents["year"] == year:
             return [deed["title"] for deed in printed.contents["deeds"]]
@@ -107,9 +107,9 @@ def stale_boards(
 
 
 def find_stale(editions: Sequence[BoardPrint], walls: Walls) -> Stale | None:
-    """Return the first of one board's `editions_in_use` that is out of date.
+    """Return the first outdated printing among one board's `editions_in_use`, or None.
 
-    One that hangs stays so until another is hung in its place; a printing alone changes no wall.
+    A hanging one stays outdated until another is hung in its place, not merely printed.
     """
     changes = {row: find_changes(row, walls) for row in editions}
     row = next((row for row in editions if changes[row]), None)
@@ -138,7 +138,7 @@ def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:
 
 
 def _deputy_changes(before: Sequence[Stored], now: Sequence[Stored]) -> Iterator[str]:
-    """Namesakes are told apart by their order."""
+    """Yield messages on deputies added, removed or changed; namesakes are matched by order."""
     printed, current = _by_name(before), _by_name(now)
     both = [key for key in printed if key in current]
     hidden = [
@@ -190,7 +190,10 @@ def _way_changes(before: Stored, home: Home, walls: Walls) -> Iterator[str]:
 
 
 def _code_changes(printed: str, home: Home, walls: Walls) -> Iterator[str]:
-    """Where no site is set, a board without a code is right, and a code is judged by its door."""
+    """Yield a message if a board's QR address is outdated, or a code can now be added.
+
+    Where no site is set, a board needs no code, and only the path of a printed one is compared.
+    """
     door = walls.doors.get(home.pk)
     if not printed:
         if walls.site:
@@ -200,7 +203,10 @@ def _code_changes(printed: str, home: Home, walls: Walls) -> Iterator[str]:
 
 
 def _work_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
-    """A running year is compared up to the day of printing, or each new record would outdate it."""
+    """Yield the reasons why a printed 代表履职情况 board is outdated.
+
+    The current year is compared up to the day of printing, or each new record would outdate it.
+    """
     home, before, today = printed.board.home, printed.contents, walls.on
     year, last = before["year"], period_of(home.township, before["year"]).last
     if year < today.year - 1:
@@ -217,7 +223,7 @@ def _work_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
 
 
 def _single_board_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
-    """Compare the single board of earlier releases, whose contents are in the audit log."""
+    """Yield why an earlier release's single board, stored in the audit log, is outdated."""
     home, before, day = printed.board.home, printed.contents, printed.printed_on
     period = Period(day, date.max) if before.get("coming_only") else Period.year(day.year)
 

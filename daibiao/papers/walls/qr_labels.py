@@ -18,7 +18,7 @@ def build_home_labels(homes: Iterable[Home], site: str) -> bytes | None:
 
 
 def build_deputy_labels(doors: Iterable[DeputyDoor], site: str) -> bytes:
-    """The deputies' own codes."""
+    """Return printable labels with each deputy's personal QR code."""
     return write_labels(
         Label(
             town=str(door.person.township),

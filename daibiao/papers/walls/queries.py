@@ -6,7 +6,7 @@ from daibiao.lib.refusal import Refused
 
 
 class UnknownHome(Refused):
-    """No home, or more than one, is called so."""
+    """The given name matches no deputies' home, or more than one."""
 
 
 def first_door(township: Township) -> Door | None:

@@ -22,7 +22,10 @@ CHANGE_NOTE = "时间如有变动，另行公告。"
 
 
 def build_reception_notice(home: Home, days: Sequence[Reception], ahead: int) -> bytes:
-    """`ahead`: how many days before the first one the notice is dated at the latest."""
+    """Return a home's notice of reception days as a PDF.
+
+    It is dated today, or `ahead` days before the first reception day if that is earlier.
+    """
     held = [day.event.held_on for day in days if day.event.held_on]
     issued_on = min(min(held) - timedelta(days=ahead), timezone.localdate())
     table = build_rota_table(days, issued_on.year)

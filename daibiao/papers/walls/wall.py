@@ -50,7 +50,7 @@ _SENTENCE = re.compile(r"[^。\n]+。?")
 
 
 class Walls(PublicDeputies):
-    """The contents of the boards of some homes of one township. `site` is where phones reach it."""
+    """Builds the wall boards of some homes of one town; `site` is the base URL for QR codes."""
 
     def __init__(self, homes: Sequence[Home], on: date, site: str) -> None:
         super().__init__(homes, on)
@@ -65,7 +65,7 @@ class Walls(PublicDeputies):
         kinds: Collection[BoardKind] = tuple(BoardKind),
         deeds: Collection[str] | None = None,
     ) -> list[Board]:
-        """Return those of `kinds` that have content. `year` and `deeds` are for 代表履职情况."""
+        """Return a home's non-empty boards of `kinds`; 代表履职情况 uses `year` and `deeds`."""
         builders: dict[BoardKind, Callable[[], Content | None]] = {
             BoardKind.ROSTER: lambda: self._with_counts(home, self.roster(home)),
             BoardKind.PLAN: lambda: self.plan(home, self.plan_year(home)),
@@ -100,7 +100,7 @@ class Walls(PublicDeputies):
         return set(rows.values_list("home", "board"))
 
     def _clear_notice(self, text: str) -> str:
-        """Return the office's own words, which may name an official but no mobile number."""
+        """Redact an office's text for a board: officials' names stay, mobile numbers do not."""
         return self.gate.clear_notice(self.hide(text))
 
     # 代表公示栏
@@ -260,9 +260,9 @@ def _photo(digest: str) -> bytes:
 
 
 def _plan_lines(items: Sequence[Planned], clear: Callable[[str], str]) -> list[PlanLine]:
-    """Return a line for each item, or for each month or two if they are many; undated ones last.
+    """Return a board's plan lines: one per item, or per month or two if many; undated last.
 
-    Each item passes `clear` by itself, so that a private one takes no other off the wall.
+    Each item is redacted separately, so that a private one does not remove the others.
     """
     what = {one.item: clear(one.item.content) for one in items}
 

@@ -60,7 +60,7 @@ class YearOfWork:
 
     @cached_property
     def _deputies(self) -> tuple[list[Member], list[Member]]:
-        """Those of the last day, and those who left before it."""
+        """The home's deputies on the period's last day, and those who left before it."""
         present, former = members_during(self._home, self._period)
         return present[self._home.pk], former[self._home.pk]
 
@@ -96,10 +96,10 @@ class YearOfWork:
 
     @cached_property
     def deeds(self) -> dict[Deed, bool]:
-        """What the home's deputies got done, and whether the records show that it was.
+        """Map each achievement that the board may show to whether the records prove it solved.
 
-        Of a concluded suggestion without a class or a result only the clerk can tell. What names
-        a resident or tells of a private matter is never offered.
+        For a concluded suggestion without a class or a result, only the clerk can tell. Anything
+        that names a resident or a private matter is left out.
         """
         deeds: dict[str, tuple[Deed, bool]] = {}
         for deed, words, is_solved in chain(self._concluded_suggestions(), self._event_results()):
@@ -108,7 +108,7 @@ class YearOfWork:
         return dict(deeds.values())
 
     def _concluded_suggestions(self) -> Iterator[tuple[Deed, str, bool]]:
-        """Yield the best first, each with the words that people typed and whether it is solved."""
+        """Yield (achievement, its free text, is solved) for concluded suggestions, best first."""
         rows = Suggestion.objects.counted().filter(
             Q(result_class=SOLVED) | Q(result_class="", concluded_on__isnull=False),
             township=self._home.township_id,
