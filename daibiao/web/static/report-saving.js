@@ -44,6 +44,14 @@
   const post = (address, body) =>
     fetch(address, { method: "POST", body, headers: { Accept: "application/json" } });
 
+  /* Post one field. Without the form's ticket, a second wish is not taken for a repeat. */
+  function postWish(address, name) {
+    const body = new FormData();
+    body.set("csrfmiddlewaretoken", form.elements.csrfmiddlewaretoken.value);
+    body.set(name, "");
+    return post(address, body);
+  }
+
   /* `onStored` is called whenever the server holds exactly what the editor shows.
      `base` is the text that the edits began from; with it the server merges a stale save. */
   class Saver {
@@ -172,11 +180,13 @@
     }
 
     async undelete() {
-      const body = new FormData();
-      body.set("csrfmiddlewaretoken", form.elements.csrfmiddlewaretoken.value);
-      body.set("restore", "");
-      await post(form.dataset.deletion, body);
+      await postWish(form.dataset.deletion, "restore");
       await this.save();
+    }
+
+    /* Have the draft stored as today's records give it. */
+    follow() {
+      return postWish(form.dataset.follow, "follow");
     }
 
     /* Reloading leads through the login page and back to the editor. */

@@ -82,9 +82,9 @@
     return sideLoaded;
   }
 
-  /* Have the draft stored by today's records, and show that. A page that only reads gets it unstored. */
+  /* Have the draft stored by today's records, and show that. A mere reader stores nothing. */
   async function followRecords() {
-    if (mayWrite) await post(byId("writing").dataset.follow, new FormData(byId("writing")));
+    if (mayWrite) await saver.follow();
     await reloadSide();
   }
 

@@ -159,7 +159,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
                     chosen[place.key] = Link(LinkAuthor.CLERK, is_in_bulk=True)
         notes, template = document_of(report).notes, document_of(report).places
         filled = fill_as_chosen(reader, notes, earlier, chosen, template=template)
-        # A blank with her "no record" would get no offers.
+        # A blank with the clerk's "no record" would get no offers.
         after = reader_of(filled.draft, reader.period.book.facts).places
         links = [
             replace(one, link=Link(LinkAuthor.PROGRAM)) if after[one.key].is_blank else one

@@ -1,6 +1,6 @@
-"""The typed words of a request for links: what the clerk is shown of them, and what she chooses.
+"""The typed words of a request for links: what the clerk is shown of them, and chooses.
 
-Her choice holds for that one request. It adds to the cases of a fact sheet, and is not stored.
+The choice holds for that one request. It adds to the cases of a fact sheet, and is not stored.
 """
 
 from dataclasses import dataclass, field

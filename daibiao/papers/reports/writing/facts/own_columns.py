@@ -21,8 +21,8 @@ from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportSco
 from daibiao.records.catalogue import BY_SLUG
 
 NAME, PHONE = "name", "phone"
-# A remark is the office's own. A stored text keeps no identity number (decision 0030).
 DISTRICT_LABEL = "选区，没有登记的写所在村"
+# A remark is the office's own. A stored text keeps no identity number (decision 0030).
 _NOT_FOR_PAPERS = frozenset({"remark", "person__id_number"})
 _NAMES_PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
 _MORE_LABELS = {

@@ -1,7 +1,7 @@
 """Give the one text of a news item that may leave the office, on a fact sheet or in the volume.
 
 The program proposes which names to mask and which sentences to strike. Only the roster, the town's
-places and the clerk's answers unmask a word: a post beside it only preselects her answer
+places and the clerk's answers unmask a word: a post beside it only preselects the answer
 (`doubts.py`). Nothing unmasks the residents of the records, or personal numbers.
 """
 

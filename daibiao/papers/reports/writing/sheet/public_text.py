@@ -1,6 +1,6 @@
 """Mask the doubtful names of a paper for the public, until the clerk clears them.
 
-The guesses and her answers are those of a news item (`cleared_news.py`). The residents of the
+The guesses and the answers are those of a news item (`cleared_news.py`). The residents of the
 records are left to `Reader.clear`.
 """
 

@@ -28,7 +28,7 @@ from daibiao.lib.date_text import format_years
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.papers.reports.models import StatedFact
 
-# The code of her statement that the registers have all that happened in a few weeks of a term.
+# The code of the statement that the registers have all that happened in a few weeks of a term.
 NOTHING_ELSE = "days.complete"
 
 
