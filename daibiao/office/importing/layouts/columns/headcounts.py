@@ -61,7 +61,7 @@ _EVENT_FIELDS = ("event__title", "event__held_on")
 
 @dataclass(frozen=True)
 class HeadcountTable:
-    """Yields each event's headcounts, and a line for each named absentee.
+    """Yields an attendance record with each event's headcounts, and one per named absentee.
 
     With `is_only_reader` no other register gets the rows, so an unusable one is refused here.
     """
@@ -174,7 +174,10 @@ class NamedAttendance(HeadcountTable):
 def _named_attendance_page(
     page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]]
 ) -> ImportPage | None:
-    """Return the page, or None unless the attendance columns hold only names."""
+    """Return attendance records from columns that list who came, had leave or was absent.
+
+    Returns None unless those columns hold only names.
+    """
     headings = (*match.headings.values(), *match.rest)
     columns = {
         name: [h.column for h in headings if _attendance_role(h) == name]
@@ -202,19 +205,19 @@ def _named_attendance_page(
 
 
 def is_absentee_list(title: str) -> bool:
-    """Whether the title lists only absentees, so that the events are recorded elsewhere."""
+    """Whether the title announces only absentees (哪些人没来); events are recorded elsewhere."""
     return bool(_WHO_STAYED_AWAY.search(remove_spaces(title)))
 
 
 def is_only_attendance(title: str) -> bool:
-    """Whether the title is of attendance alone, so that the events have their own registers."""
+    """Whether the title announces only attendance, so the table should create no event records."""
     return registers_named_by(title) == {ATTENDANCE.slug} or is_absentee_list(title)
 
 
 def headcount_page(
     page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]], title: str
 ) -> ImportPage | None:
-    """Return the attendance page that the table yields, or None for any other table."""
+    """Return attendance records for a table of headcounts or name lists per event, else None."""
     if match.kind.slug == ATTENDANCE.slug and not match.matrix:
         return _group_counts_page(page, match, rows) or _named_attendance_page(page, match, rows)
     is_about = _ATTENDANCE_TITLE.search(title) or ATTENDANCE.slug in registers_named_by(title)
@@ -248,7 +251,7 @@ def _has_row_per_group(lines: Sequence[ImportLine], rows: Sequence[Sequence[Any]
 
 
 def counts_groups(headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether each row gives a group's numbers due and present."""
+    """Whether each row is a group or village with its numbers of people expected and present."""
     roles = {_attendance_role(heading) for heading in headings}
     first = min(heading.column for heading in headings)
     names = [str(row[first]) for row in rows if len([v for v in row if v not in ("", None)]) > 1]
@@ -257,7 +260,7 @@ def counts_groups(headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any
 
 
 def adapt_to_group_counts(match: RegisterMatch) -> RegisterMatch:
-    """Return the match without an attendance column that was taken for the event's title."""
+    """Unassign the event's title if it was mapped to a headcount column; return the match."""
     title = match.headings.get("event__title")
     if title is not None and _attendance_role(title):
         match.free("event__title")
@@ -268,7 +271,7 @@ def adapt_to_group_counts(match: RegisterMatch) -> RegisterMatch:
 def _group_counts_page(
     page: ImportPage, match: RegisterMatch, rows: Sequence[Sequence[Any]]
 ) -> ImportPage | None:
-    """The page of a roll that has numbers for each group in place of a line for each deputy."""
+    """Return attendance summed by event for a table with one row of counts per group, or None."""
     columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     counts: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     read = {line.row - 1 for line in page.lines}
@@ -316,12 +319,12 @@ def _derive_headcounts(cells: dict[str, list[Any]]) -> dict[str, int]:
 
 
 def _number(raw: Any) -> Any:
-    """What a cell counts; 1.张志军 2.宋宝芬 is a list of people."""
+    """Return the number in a cell, or None; the list 1.张志军 2.宋宝芬 is no number."""
     return None if isinstance(raw, str) and numbered(raw) else amounts.read(raw).value
 
 
 def _sum(cells: Sequence[Any]) -> int | None:
-    """The sum of the cells (病假 and 事假); where none has a number, how many people they name."""
+    """Return the cells' sum (病假 plus 事假), or else how many people they name; None if blank."""
     numbers = [_number(raw) for raw in cells if raw not in ("", None)]
     written = [int(number) for number in numbers if number is not None]
     named = sum(len(_parse_names(raw)) for raw in cells)
@@ -331,7 +334,7 @@ def _sum(cells: Sequence[Any]) -> int | None:
 
 
 def _parse_absentees(raw: Any, default: Presence) -> Iterator[tuple[Any, Presence]]:
-    """Who was away, and how: 病假：莫汉明；缺席：蒙丽萍."""
+    """Yield (name, presence) for each person in a cell such as 病假：莫汉明；缺席：蒙丽萍."""
     if not isinstance(raw, str) or not _LABELLED.search(raw):
         yield from ((person, default) for person in _parse_names(raw))
         return

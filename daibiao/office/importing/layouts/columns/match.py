@@ -23,12 +23,12 @@ SIGNATURE = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 @dataclass
 class RegisterMatch:
-    """A register and its columns; `rest` holds the unassigned columns.
+    """A mapping of a table's columns to one register's fields; `rest` holds the unmapped.
 
     `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
-    matrix, `rest` holds the entry columns and `row_headings` the other unassigned ones.
-    `content_columns` are not read, but a value there makes its row a record. The best field of
-    an `outbid` column went to another one.
+    cross table, `rest` holds the columns whose cells are records and `row_headings` the other
+    unmapped ones. `content_columns` are not read, but a value there makes its row a record. An
+    `outbid` column lost its best field to another column.
     """
 
     kind: RegisterSchema

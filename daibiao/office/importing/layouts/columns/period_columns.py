@@ -38,7 +38,10 @@ def is_dated(match: RegisterMatch | None) -> bool:
 def split_timed_blocks(
     header: TableHeader, rows: Sequence[Sequence[Any]], end: int
 ) -> list[TableHeader]:
-    """Return a header for each period, fullest first; the other columns are in all."""
+    """Split a header whose columns repeat per round or year into one header for each.
+
+    The fullest comes first. Columns that do not repeat are in every header.
+    """
     body = rows[header.row + header.height : min(end, header.row + SAMPLE_ROWS)]
     groups = _group_by_round(header.headings) or _group_by_year(header.headings, body)
     if len(groups) < MIN_BLOCKS:
@@ -59,7 +62,7 @@ def split_timed_blocks(
 
 
 def _group_by_round(headings: Sequence[ColumnHeading]) -> list[tuple[str, list[ColumnHeading]]]:
-    """Groups of the same columns, each under its own time."""
+    """Return (period, columns) for each repeat of the same columns under 第一轮, 2024年 etc."""
     runs = [
         (parent, [replace(h, parent="") for h in group])
         for parent, group in itertools.groupby(headings, lambda h: h.parent)
@@ -80,7 +83,10 @@ def _group_by_round(headings: Sequence[ColumnHeading]) -> list[tuple[str, list[C
 def _group_by_year(
     headings: Sequence[ColumnHeading], body: Sequence[Sequence[Any]]
 ) -> list[tuple[str, list[ColumnHeading]]]:
-    """Columns headed by a year, or by the first and second time, over days or ticks."""
+    """Return (period, [date column]) for columns of dates or check marks headed by a period.
+
+    For example 2024年 and 2025年, or 第一次 and 第二次. Empty if the table has none.
+    """
     times = [(h, done) for h in headings if (done := text_after_period(h.text)) is not None]
     cells = [[as_text(row[h.column]) for row in body if h.column < len(row)] for h, _ in times]
     texts = [text for column in cells for text in column if text]
@@ -101,7 +107,7 @@ def has_value_in(row: Sequence[Any], columns: Iterable[int]) -> bool:
 
 
 def parse_block_time(header: TableHeader, matched: RegisterMatch, year: int) -> dict[str, Any]:
-    """Return the year and date that a block's period gives all its rows."""
+    """Return the field values, year and date, that the period over a block of columns gives."""
     values: dict[str, Any] = {}
     if match := _YEAR.search(f"{header.time.strip().removesuffix('年')}年"):
         values["_year"] = year = int(match[1])

@@ -58,7 +58,7 @@ RULE_LABELS = {
 
 @dataclass
 class ColumnRuleSet:
-    """The rules that may run (all, if `enabled` is None), and those that did, with their values."""
+    """Which named import rules may run (all, if `enabled` is None), and which were applied."""
 
     enabled: Collection[str] | None = None
     disabled: Collection[str] = ()

@@ -10,7 +10,7 @@ _ASKS_WHETHER = re.compile(r"(?:是否|有无|有没有)已?(.{2,4})|(.{2,4}?)(?
 
 
 def find_named_step(kind: RegisterSchema, heading: ColumnHeading) -> ImportField | None:
-    """Return the date field of the step about which the heading asks, or None."""
+    """Return the date field of the step that a yes/no heading (是否答复) asks about, or None."""
     asked = _ASKS_WHETHER.fullmatch(heading.spellings[-1])
     if asked is None:
         return None

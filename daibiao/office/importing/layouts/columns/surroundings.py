@@ -128,7 +128,10 @@ def _names_a_session(above: Sequence[Sequence[Any]]) -> bool:
 
 
 def days_above(above: Sequence[Sequence[Any]], field: ImportField, year: int) -> list[date]:
-    """Return the days above a table that may be a field's; only one if its label says so."""
+    """Return the dates above a table that could be the value of `field`.
+
+    If a label names the field, only that date is returned.
+    """
     pairs = [(plain(label), text) for row in above for label, text in _label_value_pairs(row)]
     named = [text for word, text in pairs if word in field.words - _BARE_DATE_LABELS]
     vague = [
@@ -153,7 +156,7 @@ def _is_by_election_roster(match: RegisterMatch, title: str) -> bool:
 
 
 def home_of_sheet(match: RegisterMatch, place: TableRegion) -> dict[str, str]:
-    """The home that the tab and the first lines of a sheet name, for all its rows."""
+    """Return {field: name} for the deputies' home that the tab and top rows name, else {}."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.HOME]
     values = [cell for row in place.sheet.rows[:TITLE_ROWS] for cell in row if cell]
     named = {
@@ -167,7 +170,10 @@ def home_of_sheet(match: RegisterMatch, place: TableRegion) -> dict[str, str]:
 def parse_text_above(
     match: RegisterMatch, above: Sequence[Sequence[Any]], tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
-    """Return values for the fields without a column, and `_month` if the title names one."""
+    """Return the values that the title, tab and labels above a table give unmapped fields.
+
+    `_month` is added if they name the month of the rows' dates.
+    """
     values = dict(parse_labelled_values(match, above, workbook))
     title = _title(above)
     day = match.kind.day
@@ -205,7 +211,10 @@ def parse_text_above(
 
 
 def _without_closing_date(match: RegisterMatch, title: str) -> str:
-    """A bare date under the title of replies or ratings is the table's, not that of receipt."""
+    """Return the title without its trailing date, for a table of replies to suggestions.
+
+    That date is when the table was made, not when the suggestions were received.
+    """
     if match.kind.slug != "suggestions" or _OUTCOMES.isdisjoint(match.columns):
         return title
     words, _, last = title.rpartition(" ")
@@ -240,7 +249,7 @@ def parse_dates_above(
 def parse_labelled_values(
     match: RegisterMatch, above: Sequence[Sequence[Any]], workbook: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
-    """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
+    """Yield (field, value) for labels above a table: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
     named: set[str] = set()
     for row in above:
@@ -272,13 +281,19 @@ def parse_labelled_values(
 
 
 def _step_with_column(match: RegisterMatch, word: str) -> ImportField | None:
-    """Return the step that a label names although a column has it too: 交办时间 over 已交办."""
+    """Return the date field of the handling step that a label (交办时间) names, or None.
+
+    The field may also have a column, of cells such as 已交办.
+    """
     steps = (match.kind.field(step.field) for step in BY_CODE[match.kind.code].import_hints.steps)
     return next((f for f in steps if f and word in f.words - _BARE_DATE_LABELS), None)
 
 
 def _roll_event_field(match: RegisterMatch, text: Any) -> ImportField | None:
-    """The field of the event, where any label over a roll names one: 事由：七次会议."""
+    """Return the event-title field if an attendance list's label names an event, else None.
+
+    The label itself may be anything: 事由：七次会议.
+    """
     is_event = (
         BY_CODE[match.kind.code].is_roll and isinstance(text, str) and _EVENT_WORD.search(text)
     )
@@ -290,13 +305,13 @@ def _roll_event_field(match: RegisterMatch, text: Any) -> ImportField | None:
 
 
 def before_labels(text: str) -> str:
-    """Return the text before the first label."""
+    """Return the text before the first label with a colon (填报单位：), or all of it."""
     first = _LABEL.search(text)
     return text[: first.start()].strip().rstrip("（(") if first else text
 
 
 def _label_value_pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
-    """Label and value, in one cell or in two beside each other."""
+    """Yield a row's (label, value) pairs, written in one cell or in two adjacent ones."""
     filled = [value for value in row if value not in ("", None)]
     for at, value in enumerate(filled):
         if not isinstance(value, str) or _NOTE_PREFIX.match(value.strip()):
@@ -348,7 +363,7 @@ def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
 
 
 def village_in(match: RegisterMatch, text: str, workbook: WorkbookContext) -> dict[str, Any]:
-    """The village whose sheet it is, where the rows have no column for it."""
+    """Return {field: village} if the text names one village and no column has it, else {}."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
     named = [one for one in workbook.villages if one in text or _VILLAGE.sub("", one) in words]
@@ -356,7 +371,7 @@ def village_in(match: RegisterMatch, text: str, workbook: WorkbookContext) -> di
 
 
 def _person_from_tab(match: RegisterMatch, tab: str) -> dict[str, Any]:
-    """The deputy after whom a sheet is named, where its rows have no column for one."""
+    """Return {field: name} if the tab is a person's name and no column has one, else {}."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.PERSON]
     name = (
         read_name(tab)

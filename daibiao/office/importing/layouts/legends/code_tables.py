@@ -41,7 +41,7 @@ MIN_CODES = 3
 
 
 def may_define_codes(file: str) -> bool:
-    """Whether a file of this name is read first, because others may use its codes."""
+    """Whether a file's name suggests code tables, so that it must be read before the others."""
     return bool(_MAY_EXPLAIN.search(file))
 
 
@@ -55,7 +55,7 @@ def expand_codes(sheets: Sequence[Sheet], codes: CodeTables) -> Sequence[Sheet]:
 
 
 def expand_check_boxes(sheet: Sheet) -> Sheet:
-    """Return the sheet with 是 and 否 for TRUE and FALSE, under 是否办结 for 已办结."""
+    """Return the sheet with TRUE/FALSE as 是/否, and a heading 已办结 over them as 是否办结."""
     rows, boxes = list(sheet.rows), _CHECK_BOXES.keys()
     for at, row in enumerate(rows):
         if not boxes.isdisjoint(row):  # also true of 1 and 0, which stay numbers
@@ -89,7 +89,7 @@ def expand_heading_keys(sheet: Sheet) -> Sheet:
 
 
 def _is_key(names: Names) -> bool:
-    """Whether numbers with words are a key, which counts from 0 or 1, and not 1月至2月."""
+    """Whether number-word pairs are a code legend (1男 2女), counted from 0 or 1, not 1月至2月."""
     is_counted = "1" in names and ("0" in names or "2" in names)
     return is_counted and all(
         word.isalpha() and word[0] not in "年月日季至到" for word in names.values()
@@ -204,7 +204,7 @@ def _expand_sheet(sheet: Sheet, codes: CodeTables) -> Sheet:
 def _columns_with_names(
     rows: Sequence[Sequence[Any]], heads: dict[int, str], codes: CodeTables
 ) -> set[int]:
-    """Columns of codes that have the names beside them already."""
+    """Return the code columns whose next column already holds the matching names."""
     columns = set()
     for column, heading in heads.items():
         names = codes.by_heading[heading]
@@ -216,7 +216,7 @@ def _columns_with_names(
 
 
 def _expand_cell(cell: Any, names: Names) -> Any:
-    """The cell with names for codes: D17、D14 are two people; any other cell as it is."""
+    """Return the cell with each code (D17、D14) replaced by its name, if all are known."""
     if cell in ("", None) or isinstance(cell, bool) or not names:
         return cell
     parts = _SEPARATOR.split(str(cell).strip()) if isinstance(cell, str) else [_text(cell)]

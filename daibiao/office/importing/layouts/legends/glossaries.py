@@ -46,7 +46,10 @@ def expand_glossaries(sheets: Sequence[Sheet]) -> Sequence[Sheet]:
 
 
 def _find_column_by_meaning(sheet: Sheet, text: str) -> Iterator[tuple[str, Words]]:
-    """For a note that names no column, yield the choice column that holds its words."""
+    """Yield (heading, definitions) for each choice column that uses a note's defined words.
+
+    For notes that name no column, such as 办成为A类，正在办为B类.
+    """
     pairs = [_parse_definition(part) for part in _PARTS.split(remove_spaces(text)) if part]
     words = {word: definition for word, definition in pairs if word}
     if len(words) < max(MIN_WORDS, len(pairs)):
@@ -63,7 +66,7 @@ def _find_column_by_meaning(sheet: Sheet, text: str) -> Iterator[tuple[str, Word
 
 
 def _parse_definition(text: str) -> tuple[str, str]:
-    """A word and the choice that it means: 列入打算 and C类 of 列入打算为C类; empty for others."""
+    """Split a definition into word and option (列入打算为C类 → 列入打算, C类), or ("", "")."""
     for sign in _DEFINING_VERB.finditer(text):
         word, definition = text[: sign.start()].strip('“"'), text[sign.end() :].strip('“”"')
         if 1 < len(word) <= MAX_WORD_LENGTH >= len(definition) and _is_choice(
@@ -139,7 +142,10 @@ def _expand_cell(cell: Any, words: Words | None) -> Any:
 
 
 def drop_known_words(heading: str, words: Words) -> Words:
-    """Return `words` without those that the column's parser knows: 有, 无, a home's 验收."""
+    """Return a note's definitions without the words that the column's parser already knows.
+
+    For example 有, 无, or 验收 as the state of a deputies' home.
+    """
     # 办成 is a known word, but the note decides its class
     matching = _choice_lists_covering(heading, words)
     lists = matching or _choice_lists_for(formalize_heading(heading))
@@ -152,7 +158,10 @@ def drop_known_words(heading: str, words: Words) -> Words:
 
 
 def _choice_lists_covering(heading: str, words: Words) -> list[str]:
-    """Return the heading's choice lists (any, if it is unknown) that have every meaning."""
+    """Return the names of the choice lists that contain every definition in `words`.
+
+    Only the heading's own lists are tried, or all lists if the heading is unknown.
+    """
     definition = {plain_cell(meaning) for meaning in words.values()}
     lists = _choice_lists_for(formalize_heading(heading)) or _all_choice_lists()
     return [choices for choices in lists if definition <= choice_words(choices).keys()]

@@ -45,7 +45,7 @@ class LegendTarget(NamedTuple):
 
 
 def legends_in(sheet: Sheet) -> list[HeadingLegend]:
-    """The legends of a sheet that holds nothing else; none where it holds a table."""
+    """Return the symbol legends on a sheet that holds only legends; [] if it holds a table."""
     rows = [_filled(row) for row in sheet.rows[:MAX_ROWS]]
     if len(sheet.rows) > MAX_ROWS or max(map(len, rows), default=0) > MIN_ENTRIES + 1:
         return []
@@ -71,7 +71,7 @@ def legends_in(sheet: Sheet) -> list[HeadingLegend]:
 
 
 def _is_plausible_legend(words: dict[str, str]) -> bool:
-    """A sign is shorter than what it means; 张三 beside 李四 explains nothing."""
+    """Whether the pairs look like a legend: each symbol is shorter than its distinct meaning."""
     are_distinct = len({*words.values()}) == len(words) >= MIN_ENTRIES
     if sum(map(is_known, words)) * 2 > len(words):
         return False  # 时间, 地点 and 应到 beside what was filled in
@@ -79,7 +79,7 @@ def _is_plausible_legend(words: dict[str, str]) -> bool:
 
 
 def tables_of(sheet: Sheet, legends: Sequence[HeadingLegend]) -> Iterator[LegendTarget]:
-    """Each table of the sheet that has signs which a legend explains."""
+    """Yield the row range and legends by column of each table that uses explained symbols."""
     heads = [at for at, row in enumerate(sheet.rows) if _are_headings(row, is_first=at < TOP_ROWS)]
     heads = heads[:1] + [at for at in heads[1:] if _are_headings(sheet.rows[at])]
     for at, end in itertools.pairwise([*heads, len(sheet.rows)]):
@@ -122,7 +122,10 @@ def _names_heading(legend: HeadingLegend, heading: str, tab: str) -> bool:
 
 
 def _useful_entries(words: dict[str, str]) -> dict[str, str]:
-    """Drop the entries that parse the same either way: 有 for 有固定工资."""
+    """Return a legend without entries for blank cells or with the same yes/no value either way.
+
+    For example 有 for 有固定工资. Notes on counting (不算走访) are cut from the meanings.
+    """
     return {
         sign: _COUNTING_NOTE.sub("", meaning)
         for sign, meaning in words.items()
@@ -148,7 +151,7 @@ def _text(raw: Any) -> str:
 
 
 def is_legend(sheet: Sheet) -> bool:
-    """Whether the sheet only explains others."""
+    """Whether the sheet holds only legends for the symbols used in other sheets."""
     return bool(legends_in(sheet))
 
 

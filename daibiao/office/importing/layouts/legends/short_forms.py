@@ -78,7 +78,7 @@ def _definitions_in_column(rows: Sequence[Sequence[Any]], column: int) -> Iterat
 
 
 def keep_chinese(sheet: Sheet) -> Sheet:
-    """The sheet with the Chinese half of cells in two languages: 日期 for 日期 over چېسلا."""
+    """Return the sheet with bilingual cells reduced to their Chinese part: 日期 چېسلا → 日期."""
     if not any(_is_bilingual(row) for row in sheet.rows[:TOP_ROWS]):
         return sheet
     return replace(sheet, rows=[list(map(_chinese_part, row)) for row in sheet.rows])

@@ -37,11 +37,11 @@ MIN_SAME_RATE_SHARE = 0.7
 
 
 class BalanceCheck:
-    """Compares each row's amounts with the change in the balance; rows count from 1.
+    """Checks each ledger row's amounts against the change in the running balance.
 
-    `moved` holds the change for rows without an amount. `unmoved` holds rows whose amount left the
-    balance unchanged, if the ledger otherwise adds up; `off` has the balance that other rows of
-    such a ledger should have.
+    By row number from 1: `moved` has the change for rows without an amount. If the ledger otherwise
+    adds up, `unmoved` has the rows whose amount left the balance unchanged, and `off` the expected
+    balance of rows with a wrong one.
     """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
@@ -139,7 +139,7 @@ class MissingAmountCheck:
 
 
 class OddAmount(NamedTuple):
-    """Such an amount: its field, and what it is in yuan if it was typed in the other unit."""
+    """An amount probably typed in the wrong unit; `likely` is its corrected value in yuan."""
 
     field: str
     likely: Any = None
@@ -168,7 +168,7 @@ def find_outliers(
 
 
 def _in_yuan(value: float, middle: float, *, in_myriads: bool) -> Any:
-    """The amount in yuan if it was typed in the other unit; None where that would be odd, too."""
+    """Return the amount in yuan if 元 and 万元 were mixed up; None if still far from `middle`."""
     likely, usual = (value, middle * TEN_THOUSAND) if in_myriads else (value * TEN_THOUSAND, middle)
     return (
         amounts.plain(Decimal(str(likely)))
@@ -237,7 +237,10 @@ def find_signature_checks(
 
 
 class RateCheck:
-    """`rate` is the daily rate of nearly all rows, or None if there is nothing to check."""
+    """Flags payments that differ from the days times the daily rate of nearly all rows.
+
+    `rate` is that rate, or None if there is nothing to check.
+    """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.rate: Decimal | None = None

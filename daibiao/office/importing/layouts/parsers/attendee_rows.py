@@ -18,7 +18,10 @@ Names = dict[str, set[tuple[str, str]]]
 
 
 class AttendeeRowsRule:
-    """Without it, each row would overwrite the event's count and names with its own."""
+    """Merges the rows of an event that is listed once for each attendee into one record.
+
+    Otherwise each row would overwrite the event's count and names with its own.
+    """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         fields = match.kind.fields if BY_CODE[match.kind.code].event_kind else ()
@@ -33,7 +36,7 @@ class AttendeeRowsRule:
         self.applies = any(isinstance(cell, str) and cell[:2].isalpha() for cell in cells)
 
     def joined(self, lines: Iterable[ImportLine]) -> Iterator[ImportLine]:
-        """Yield the lines, with those that differ only in their names made one."""
+        """Yield the records, merging those that differ only in their attendees' names."""
         events: dict[object, list[tuple[ImportLine, Names]]] = {}
         for line in lines:
             # The names are taken at once, because a long table frees the rows that it has read.

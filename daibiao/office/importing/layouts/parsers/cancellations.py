@@ -36,9 +36,10 @@ _SCHEDULED_FIELDS = frozenset({"on_duty", "due"})  # whose turn it was says noth
 
 
 class CancellationRule:
-    """Finds the state words that never have attendees: 已撤销 and 待开展 beside 已归档.
+    """Marks events as cancelled if their status word never comes with attendees.
 
-    It also finds the empty months of a list with one row per month.
+    For example 已撤销 and 待开展 beside 已归档. In a list with one row per month, it also marks the
+    months without details.
     """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
@@ -126,9 +127,10 @@ def _has_attendees(row: Sequence[Any], column: int) -> bool:
 
 
 def infer_cancellation(line: ImportLine, day: str) -> list[ParsedRemark]:
-    """Return the standing of a line that lacks the usual headcounts, as a list of remarks.
+    """Return [remark] marking an event without headcounts as not held, or else [].
 
-    It is planned if it has no date, and cancelled if its remark gives a reason (停课).
+    It is only planned if it has no date, and cancelled if its remark gives a reason (停课). An
+    unclear remark adds a question to the line.
     """
     if day not in line.values:
         line.repair("not_held", "没有写日子，也没有写人数，按没有举行登记", field=day)

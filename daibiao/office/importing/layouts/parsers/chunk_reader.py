@@ -89,7 +89,7 @@ class ChunkReader:
     def _resolve_column(
         self, nth: int, raws: list[Any], markers: set[Any], rows: Sequence[Sequence[Any]]
     ) -> None:
-        """Put in what ditto marks, merged cells and half struck words stand for."""
+        """Resolve ditto marks, merged or filled-down blanks and partly struck text in `raws`."""
         column, last, kinds = self.columns[nth], self.last[nth], self.body.kinds
         if not (column.carry or self.half_struck or column.index in self.merged):
             self._resolve_markers(nth, raws, markers, rows)
@@ -114,7 +114,7 @@ class ChunkReader:
     def _resolve_markers(
         self, nth: int, raws: list[Any], markers: set[Any], rows: Sequence[Sequence[Any]]
     ) -> None:
-        """Resolve only the markers, for a column whose blanks are not filled down."""
+        """Resolve only ditto marks and references (同左) in `raws`, leaving blanks empty."""
         column, before = self.columns[nth], self.last[nth]
         blanks, markers = {*EMPTY, *ERRORS}, markers.difference(ERRORS)
         as_above = {

@@ -43,7 +43,10 @@ _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同�
 def with_column_context(
     read: CellParser, field: ImportField, cells: Callable[[], Iterable[Any]]
 ) -> CellParser:
-    """Return `read` wrapped with the meanings that the column's other words imply."""
+    """Return a parser that reads an ambiguous word by the other words in its column.
+
+    Beside 看病, the topic 卫生 means sanitation, not health.
+    """
     if not field.choices:
         return read
     others = {raw.strip() for raw in {*cells()} if isinstance(raw, str) and raw}
@@ -57,7 +60,11 @@ def with_column_context(
 
 
 def _second_meanings(choices: str, others: set[str]) -> Mapping[str, str]:
-    """Return the second meanings that apply: none if 环境 is there besides 看病 and 卫生."""
+    """Return word → option code for the ambiguous words that take their rarer meaning here.
+
+    That is so if another word of the column has the usual meaning and none has the rarer one: 卫生
+    beside 看病, unless 环境 is there too.
+    """
     words = {word: code for (own, word), code in _SECOND_MEANINGS.items() if own == choices}
     taken = {code for word in others - words.keys() for code in match_choice_codes(choices, word)}
     return {
@@ -94,7 +101,7 @@ class ColumnParser:
         return reading
 
     def learn(self, new: set[Any], chunk: Iterable[Any]) -> None:
-        """Parse and cache a chunk's new values; doubtful ones are left to each line."""
+        """Parse and cache new cell values; those with a flaw are left to be parsed row by row."""
         if len(self.clean_values) + len(new) > MAX_WORDS:
             self.clean_values.clear()
             new = {*chunk}
@@ -118,9 +125,9 @@ class ColumnParser:
 def columns_of(
     match: RegisterMatch, body: TableBody, legend: SignLegend, unit: str
 ) -> list[ColumnParser]:
-    """Return the columns with the main date first, and deadlines, which may be relative, last.
+    """Return a parser for each mapped column: the main date first, deadlines last.
 
-    `unit` is the default unit of amounts.
+    Deadlines may be relative to other dates. `unit` is the default unit of amounts.
     """
     columns = []
     for name, index in match.columns.items():
@@ -137,7 +144,7 @@ def columns_of(
 
 
 def _marking_unread(read: CellParser, raw: Any) -> ParsedCell:
-    """Parse a number; a filled cell that gives none, or has a sign beside it, gets a flaw."""
+    """Parse a number, flagging a filled cell that has none or ends in a footnote mark (*)."""
     parsed = read(raw)
     if parsed.flaw or parsed.note or parsed.is_partial:
         return parsed
@@ -157,7 +164,10 @@ def is_added_up(register: str, field: ImportField) -> bool:
 def resolve_cell_reference(
     raw: str, row: Sequence[Any], headings: Mapping[str, ColumnHeading], at: int
 ) -> Any:
-    """Return the cell that `raw` refers to: 同排班 is the one under 排班代表, 同左 the left one."""
+    """Return the cell that a "same as" text refers to, or else `raw`.
+
+    同排班 means the cell under 排班代表, and 同左 the one to the left.
+    """
     if raw.strip() in _AS_LEFT:
         return row[at - 1] if 0 < at <= len(row) else raw
     word = raw.strip()[1:]
@@ -169,7 +179,7 @@ def resolve_cell_reference(
 
 # Not methods of Table: a bound method would keep all its rows alive in a reference cycle.
 def cells_of(match: RegisterMatch, body: TableBody, name: str) -> Iterator[Any]:
-    """A field's column."""
+    """Return the data cells of the column mapped to field `name`."""
     return (cell for _, cell in body.cells(match.columns[name]))
 
 

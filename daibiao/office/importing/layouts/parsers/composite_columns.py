@@ -39,13 +39,13 @@ _CONCURRENT_POST = re.compile(r"兼|还是|还当|另外|同时|也是")
 
 
 def _names_a_deputy(text: str) -> bool:
-    """Whether the title stands beside a name, unlike in 代表接待日."""
+    """Whether the text has 代表 attached to a personal name (代表汤国富), unlike 代表接待日."""
     names = (name for found in _TITLED_NAME.findall(text) for name in read_names(found))
     return any(may_be_a_name(name.text) for name in names)
 
 
 class MarkedNamesRule:
-    """Fills the field of deputies that has no column of its own from the marked names."""
+    """Fills an unmapped deputies field from names marked with * or 代表 in another column."""
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         free_fields = [
@@ -90,7 +90,7 @@ class MarkedNamesRule:
 
 
 class CompositeColumns:
-    """Finds such columns among the unassigned ones, and adds their values to each line."""
+    """Reads fields spread over several columns: check marks, summed parts, signatures."""
 
     def __init__(self, match: RegisterMatch, context: dict[str, Any], body: TableBody) -> None:
         self.ticked = TickColumns(match, body)
@@ -118,22 +118,22 @@ class CompositeColumns:
 
     @property
     def applies(self) -> bool:
-        """Whether there are any."""
+        """Whether the table has any field that is spread over several columns."""
         return bool(self.active_rules or self.seat or self.leave or self.signed is not None)
 
     @property
     def columns(self) -> set[int]:
-        """The columns that are read here."""
+        """The indexes of the check-mark, partial-sum and extra leave columns that this reads."""
         used = (extra.columns for extra in (self.ticked, self.parts) if extra in self.active_rules)
         return {*self.leave}.union(*used)
 
     @property
     def summed(self) -> set[str]:
-        """The fields that several columns make up."""
+        """The names of the fields whose value is a sum of several columns."""
         return {*self.parts.parts, *self.parts.wholes, *(["leave"] if self.leave else [])}
 
     def add(self, line: ImportLine, row: Sequence[Any], section: Mapping[str, Any]) -> None:
-        """Add the values of one row."""
+        """Set the line's fields that are spread over several cells of its row."""
         for extra in self.active_rules:
             extra.add(line, row)
         if self.seat and "level" in line.values:
@@ -156,7 +156,7 @@ class CompositeColumns:
 
 
 def _extra_leave_columns(match: RegisterMatch) -> tuple[int, ...]:
-    """Further columns that count people on leave: 病假 beside 事假."""
+    """Return the unmapped columns that also count people on leave: 病假 beside 事假."""
     leave = match.kind.field("leave")
     if leave is None or match.matrix or leave.name not in match.columns:
         return ()
@@ -165,7 +165,10 @@ def _extra_leave_columns(match: RegisterMatch) -> tuple[int, ...]:
 
 
 def ask_signature(line: ImportLine) -> None:
-    """Ask whether somebody came who has not signed a list that everybody signs."""
+    """Add a question about presence to a sign-in record that has no signature.
+
+    If the remark explains it (请假), the presence is set from there instead.
+    """
     if "presence" not in line.values:
         codes = match_choice_codes("Presence", cells.as_text(line.values.get("remark") or ""))
         if len(codes) == 1:

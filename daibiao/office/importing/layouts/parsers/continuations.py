@@ -71,7 +71,7 @@ class ContinuationRule:
         return any(n in shared or isinstance(line.values.get(n), int | tuple) for n in self.items)
 
     def _repeats_event(self, record: ImportLine, line: ImportLine) -> bool:
-        """Whether the line names the same meeting once more, and another item of it."""
+        """Whether `line` repeats the event of `record` with only another agenda item."""
         if RowKind.SECTION in (record.kind, line.kind):
             return False
         before, row = self.rows[record.row - 1], self.rows[line.row - 1]

@@ -25,14 +25,14 @@ Listed = tuple[str, str, int, Callable[[Any], ParsedCell]]  # field, heading, co
 
 @dataclass(frozen=True, slots=True)
 class CountColumn:
-    """``column`` says how many ``listed`` names or items the other column has."""
+    """A column that counts the names or items in another, the one that `listed` describes."""
 
     column: int
     heading: str
     listed: Listed
 
     def check(self, line: ImportLine, row: Sequence[Any]) -> None:
-        """Ask where the two do not agree; what is listed counts."""
+        """Add a question if the count differs from the list, suggesting the list's length."""
         name, heading, column, read = self.listed
         number, listed_count = _number(row, self.column), _count_listed(row, column, read)
         if number is None or listed_count is None or name not in line.values:
@@ -49,7 +49,7 @@ class CountColumn:
         )
 
     def _note_unnamed_households(self, line: ImportLine, row: Sequence[Any]) -> None:
-        """Say that households are only counted where nobody names them: 沟底5户."""
+        """Add a notice for each entry that gives only a number of households: 沟底5户."""
         name, heading, column, read = self.listed
         value = read(row[column]).value
         is_several = isinstance(value, tuple) and not hasattr(value, "text")
@@ -64,7 +64,7 @@ class CountColumn:
 def find_tallies(
     match: RegisterMatch, columns: Sequence[ColumnParser], body: TableBody
 ) -> Iterator[CountColumn]:
-    """Columns that count what another column lists, where most lines agree."""
+    """Yield the unmapped columns whose number mostly equals the length of a listing cell."""
     lists: list[Listed] = [
         (c.field.name, match.headings[c.field.name].text.strip(), c.index, c.parse)
         for c in columns

@@ -27,7 +27,7 @@ SAMPLE_ROWS = 200
 
 
 class DatedWordsRule:
-    """Fills such choices from the columns of days, and the day of the line from its answers."""
+    """Splits cells such as 1月20日 满意 into a date and a choice, if either has no column."""
 
     def __init__(self, match: RegisterMatch, body: TableBody, year: int) -> None:
         self.day, self.year = match.kind.day, year
@@ -57,7 +57,7 @@ class DatedWordsRule:
         return bool(self.open or self.answers)
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Read the answers beside days; words that fit several fields are left alone."""
+        """Set the line's date and choices from cells that hold both; skip ambiguous words."""
         for field, place, reader in self.answers:
             raw = cell_at(row, place)
             if isinstance(raw, str) and (match := _DAY.search(raw)) and match[0] != raw.strip():

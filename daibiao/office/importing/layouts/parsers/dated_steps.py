@@ -28,7 +28,10 @@ _STILL_TO_COME = re.compile(r"[拟未没待将]|要求|计划|准备|预计|定�
 
 
 class DatedStepRule:
-    """Fills such steps. `states` are the columns that say how far a matter has come."""
+    """Fills handling steps that have no date column from text such as 4月2日已答复.
+
+    `states` are the unmapped status columns.
+    """
 
     def __init__(
         self, match: RegisterMatch, states: Sequence[ColumnHeading], days: DateCellReader
@@ -56,7 +59,7 @@ class DatedStepRule:
         return bool(self.targets)
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Fill the steps that nothing else gives. One among other words is a guess."""
+        """Set each still empty step from the row's text; amid other words it is marked unsure."""
         for heading, step in self.targets:
             raw = cell_at(row, heading.column)
             known = (*line.values, *line.facts.get(TICKED, ()), *(flaw.field for flaw in flaws))

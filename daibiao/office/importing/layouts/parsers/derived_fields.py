@@ -67,7 +67,7 @@ class MediatorRule:
 
 
 class UnitRoleRule:
-    """Reads both units of a suggestion from one cell: 水利站（主办）、财政所（协办）."""
+    """Splits 水利站（主办）、财政所（协办） into a suggestion's lead and assisting offices."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.applies = _LEAD_UNIT in match.columns and _ASSIST_UNIT not in match.columns
@@ -109,7 +109,7 @@ class MemberRoleRule:
 
 
 class SessionNumberRule:
-    """Reads from a number such as 闭01 that the paper was submitted between sessions."""
+    """Sets from a suggestion's number (闭01) whether it was submitted during a session."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.applies = match.kind.field(IN_SESSION) is not None
@@ -122,10 +122,10 @@ class SessionNumberRule:
 
 
 class HoursBesideDayRule:
-    """Reads the slot beside an event's date: 6月10日上午.
+    """Fills an event's hours from the time of day beside its date: 6月10日上午.
 
-    A slot identifies a reception, and says for how long any event is paid. A moment, such as a
-    visitor's 9:15, goes to a reception's remark.
+    The hours tell receptions apart, and say for how long any event is paid. A single time, such as
+    a visitor's 9:15, goes to a reception's remark.
     """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:

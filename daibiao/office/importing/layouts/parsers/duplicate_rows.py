@@ -36,7 +36,7 @@ def is_no_opinion(raw: object) -> bool:
 
 @dataclass
 class RepeatRule:
-    """`subjects` holds the subject and row of each line seen so far."""
+    """Voids test entries, repeats and non-opinions; `subjects` has each (subject, row) seen."""
 
     register: str
     subjects: list[tuple[str, int]] = field(default_factory=list)
@@ -49,7 +49,7 @@ class RepeatRule:
         return True
 
     def mark(self, line: ImportLine) -> None:
-        """A line that repeats another, or only tried the form, is void; the reason is shown."""
+        """Void the record, with a notice, if it is a repeat, a test entry or 没提意见."""
         subject = as_text(line.values.get(self.title)).strip()
         if not subject or line.standing is not LineStanding.CONFIRMED:
             return

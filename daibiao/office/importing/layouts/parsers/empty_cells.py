@@ -21,7 +21,10 @@ _CHECKED_KINDS = (Kind.CHOICE, Kind.YES_NO, Kind.NUMBER, Kind.PERSON, Kind.DATE)
 
 
 class BlankAnswers(TableNotice):
-    """`usual` holds each field's value for a blank, unless the register declares it."""
+    """Finds yes/no columns with only check marks, and reports how their blanks are read.
+
+    `usual` maps each field to the value of a blank. Fields whose register defines one are left out.
+    """
 
     def __init__(self, code: str, columns: Iterable[ColumnParser], body: TableBody) -> None:
         known = {
@@ -50,7 +53,10 @@ def _is_only_ticked(column: ColumnParser, body: TableBody) -> bool:
 
 
 class GapCheck:
-    """By row, counted from 1, the fields whose cell is such a gap."""
+    """Warns of one or two blanks in an otherwise full column.
+
+    `by_row` maps row numbers, from 1, to the blank fields.
+    """
 
     def __init__(self, match: RegisterMatch, body: TableBody) -> None:
         self.by_row: dict[int, list[str]] = {}

@@ -43,10 +43,10 @@ def has_dated_outcomes(body: TableBody, match: RegisterMatch, state: str) -> boo
 
 
 def extract_ending(unmapped_cells: Iterable[str], year: int) -> str:
-    """Return the end of a mandate worded as a remark (2025-03-27去世), or "".
+    """Return a remark on how a deputy's mandate ended (2025-03-27去世), or "".
 
-    It is read from cells such as 任职终止日期：2025-03-27 and 终止原因：去世. A date after `year`
-    is ignored.
+    It is built from unmapped cells such as 任职终止日期：2025-03-27 and 终止原因：去世. A date
+    after `year` is ignored. 补选 is added for a by-elected deputy.
     """
     day = reason = method = before = ""
     for heading, _, text in (note.partition("：") for note in unmapped_cells):
@@ -72,7 +72,7 @@ def extract_ending(unmapped_cells: Iterable[str], year: int) -> str:
 
 
 def is_ending_heading(heading: str) -> bool:
-    """Whether `extract_ending` reads the column with this heading."""
+    """Whether a heading asks when or why a mandate ended, or how the deputy was elected."""
     return any(
         pattern.search(heading)
         for pattern in (_END_DATE_HEADING, _END_REASON_HEADING, _ELECTION_METHOD_HEADING)
@@ -80,7 +80,7 @@ def is_ending_heading(heading: str) -> bool:
 
 
 def _is_ended_state(heading: str, text: str) -> bool:
-    """Whether a column of states names an end: 已减少（辞职） under 当前状态."""
+    """Whether a status cell says that a mandate ended: 已减少（辞职） under 当前状态."""
     return heading.endswith("状态") and "ended" in remarks.parse_remark(text).facts
 
 
@@ -92,7 +92,7 @@ def is_gone(raw: Any) -> bool:
 
 
 def is_void(raw: Any) -> bool:
-    """Whether the cell takes its whole line back: 视察工作餐 作废."""
+    """Whether the cell marks its whole row as void: 视察工作餐 作废."""
     return isinstance(raw, str) and VOID in raw and bool(_VOID.search(raw))
 
 

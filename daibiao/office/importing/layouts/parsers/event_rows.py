@@ -47,7 +47,7 @@ _PARTICIPANTS = re.compile(
 
 
 class EventKindRule:
-    """Gives an activity the kind that its title names, unless a cell has a known one."""
+    """Infers an activity's type from its title, unless a type column gives a known one."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self._match = match
@@ -55,7 +55,10 @@ class EventKindRule:
         self.applies = is_log and ACTIVITIES.title in match.columns
 
     def title_of(self, row: Sequence[Any]) -> str:
-        """Return the words under which a user's choice is kept; "" if a cell has a known kind."""
+        """Return the row's title, from which its type is inferred; "" if the type is given.
+
+        The title is also the key under which a user's choice of type is stored.
+        """
         word, title = self._word(row), word_at(row, self._match.columns[ACTIVITIES.title])
         codes = match_choice_codes("ActivityKind", word)
         # 会议, 接待 and 调解 are no kinds of activity: the title may name their own register.
@@ -72,7 +75,7 @@ class EventKindRule:
         return word_at(row, self._match.columns[_KIND]) if _KIND in self._match.columns else ""
 
     def types_of(self, row: Sequence[Any]) -> list[EventType]:
-        """Return the row's type as chosen or named: none, one, or several to ask about."""
+        """Return the row's event types, as the user chose or its words name; several if unclear."""
         title = self.title_of(row)
         if chosen := self._match.event_kinds.get(title):
             return [TYPES_BY_NAME[chosen]] if chosen in TYPES_BY_NAME else []
@@ -95,21 +98,21 @@ class EventKindRule:
             line.doubt("kind_ambiguous", message, field=_KIND, cell=cell, choices=names)
 
     def register_of(self, row: Sequence[Any]) -> str:
-        """Return the slug of the register that lists the row: 代表活动 also has the trainings."""
+        """Return the slug of the row's register; trainings and inspections stay in activities."""
         types = self.types_of(row)
         register = BY_SLUG[types[0].event_register] if len(types) == 1 else ACTIVITIES
         return ACTIVITIES.slug if register.general_register else register.slug
 
 
 def participants_heading(match: RegisterMatch) -> ColumnHeading | None:
-    """Return the column that says who came (参加人员), if no field but a count has taken it."""
+    """Return the column of participants (参加人员) if unmapped or read as a count, else None."""
     names = ("composition", BY_CODE[match.kind.code].head_count_field)
     headings = (*match.rest, *(match.headings[name] for name in names if name in match.headings))
     return next((h for h in headings if any(map(_PARTICIPANTS.fullmatch, h.spellings))), None)
 
 
 class ParticipantsRule:
-    """Takes the names under 参加人员 for the roll, and counts a whole list that has no count."""
+    """Records the names under 参加人员 as attendees; a complete list gives the headcount."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self._count = BY_CODE[match.kind.code].import_hints.attendees_field

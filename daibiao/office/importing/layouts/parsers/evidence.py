@@ -37,7 +37,10 @@ STATES = ("state", "outcome", "result", "fate")
 
 
 class EvidenceCollector:
-    """Collects evidence for one table; `by_index` maps column indexes to fields."""
+    """Collects a row's remarks and comments that may show it void, cancelled or ended.
+
+    `by_index` maps column indexes to fields.
+    """
 
     def __init__(
         self, body: TableBody, match: RegisterMatch, by_index: dict[int, str], year: int
@@ -74,7 +77,7 @@ class EvidenceCollector:
     def of(
         self, line: ImportLine, at: int, row: Sequence[Any], known_remarks: list[ParsedRemark]
     ) -> LineEvidence:
-        """Return the line's evidence, including `known_remarks`."""
+        """Return the parsed remarks and comments on the row's status, with `known_remarks`."""
         if (
             self.has_fast_path
             and not (known_remarks or line.unmapped_cells)
@@ -124,7 +127,10 @@ class EvidenceCollector:
         return not self.annotated_dates or self.annotated_dates.isdisjoint(row)
 
     def _remark_with_ending(self, line: ImportLine, row: Sequence[Any]) -> str:
-        """Return the line's remark, plus any ending written in another cell such as the post."""
+        """Return the line's remark, plus any cell saying that the person left office.
+
+        Such text (辞去代表 under 职务) is removed from the field that it was read into.
+        """
         text = str(line.values.get("remark") or line.values.get("event__remark") or "")
         if not text and len(line.values) <= NAME_AND_REASON_CELLS:
             text = extract_lone_note(row)
@@ -137,5 +143,5 @@ class EvidenceCollector:
         return text if gone in text else f"{text}；{gone}".strip("；")
 
     def _table_cells(self, row: Sequence[Any]) -> Sequence[Any]:
-        """The cells of this table: another may stand beside it."""
+        """Return the row's cells within this table's columns; another table may be beside it."""
         return row[self.span[0] : self.span[-1] + 1] if self.span else row

@@ -32,7 +32,7 @@ _PERSON_NAME = "person__name"
 def mark_fill_down(
     match: RegisterMatch, columns: Sequence[ColumnParser], body: TableBody
 ) -> TableNotice:
-    """Mark the columns whose blanks repeat the cell above, and return the notice.
+    """Set `carry` on the columns whose blanks mean "as above"; return a notice about them.
 
     A value may simply have been omitted, so filling it into another record is reported.
     """
@@ -72,9 +72,9 @@ def mark_fill_down(
 def _limit_fill_down(
     register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> bool:
-    """Keep the column blank in records of their own, unless it is written once for each group.
+    """Stop a column's fill-down from crossing into other records, unless it heads groups.
 
-    Returns whether such a record takes the value above it.
+    Returns True if it does head groups, so that separate records inherit its value.
     """
     own = _blanks_of_other_records(register, column, columns, body)
     if not own:
@@ -89,7 +89,7 @@ def _limit_fill_down(
 def _blanks_of_other_records(
     register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> frozenset[int]:
-    """Return the rows where the column is blank and was not filled earlier in the same record."""
+    """Return the rows where the column is blank and no earlier row of that record fills it."""
     by_name = {other.field.name: other.index for other in columns}
     keys = [by_name[name] for name in (register.title, register.day) if name in by_name]
     # 所在村 after a member's name is that member's
@@ -109,9 +109,9 @@ def _blanks_of_other_records(
 def _is_written_per_group(
     register: Register, column: ColumnParser, columns: Sequence[ColumnParser], body: TableBody
 ) -> bool:
-    """Whether the table's shape shows that the column's values head groups of records.
+    """Whether the column is filled only on the first row of each group of records.
 
-    Such a column stands before what it groups. The further right it is, the more blanks it needs.
+    Such a column stands left of what it groups. The further right it is, the more blanks it needs.
     """
     cells = body.column(column.index)
     blanks = body.empty(column.index)
@@ -135,7 +135,7 @@ def _is_written_per_group(
 def _grouping(
     register: Register, columns: Sequence[ColumnParser], column: ColumnParser
 ) -> list[int]:
-    """Return the columns that may group rows for `column`: the day, and places or people before."""
+    """Return the columns that may define groups: the date, and places or people further left."""
     return [
         other.index
         for other in columns
@@ -171,9 +171,9 @@ def _repeats_above(cells: Iterable[Any]) -> list[bool]:
 
 
 def _is_blank_within_groups(body: TableBody, index: int, groups: Iterable[int]) -> bool:
-    """Whether a cell is empty just where the line above is of the same group.
+    """Whether a column is blank exactly where one of the `groups` columns repeats or is blank.
 
-    Single empty cells prove nothing: a board that does not hang yet has no day either.
+    A single blank proves nothing: a board that is not yet put up has no date either.
     """
     column = body.column(index)
     if not column or column[0] in _EMPTY or column.count("") + column.count(None) < MIN_BLANKS:

@@ -26,7 +26,7 @@ _LABEL = re.compile(r"[㐀-鿿（）()、/\s]{2,12}[:：]?")
 
 
 class LabelledValue(NamedTuple):
-    """A label with its column, its value and the column of that."""
+    """A form's label and its value; `column` and `place` are their column indexes."""
 
     column: int
     label: str
@@ -75,9 +75,9 @@ def find_forms(
     end: int,
     printed: Collection[tuple[int, int]] = frozenset(),
 ) -> list[FilledForm]:
-    """The forms among these rows; a label that comes again begins the next one.
+    """Return the filled label-and-value forms in the rows; a repeated label starts a new one.
 
-    ``printed`` are the places of the labels where the paper is known.
+    `printed` holds the (row, column) of the labels, if the form's template is known.
     """
     forms: list[FilledForm] = []
     current: FilledForm | None = None
@@ -105,7 +105,7 @@ def _sole_text(row: Sequence[Any]) -> str:
 
 
 def _is_filled(record: FilledForm) -> bool:
-    """A row of headings is no form: a form says something beside its labels."""
+    """Whether it is a real form: several rows, enough known labels, a third of them filled."""
     filled = sum(value not in ("", None) for _, _, value in record.cells)
     known = sum(is_known(heading.text) for heading, _, _ in record.cells)
     is_multirow = len({at for heading, at, _ in record.cells if heading.text != _REST}) > 1
@@ -114,7 +114,7 @@ def _is_filled(record: FilledForm) -> bool:
 
 
 def _label_columns(rows: Sequence[Sequence[Any]]) -> set[int]:
-    """The columns in which labels stand, by the labels that the reader knows."""
+    """Return the columns in which at least half of the cells are known form labels."""
     known, others = Counter[int](), Counter[int]()
     for row in rows:
         filled = [c for c, value in enumerate(row) if value not in ("", None)]
@@ -137,7 +137,7 @@ def _pairs(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[L
 
 
 def _printed_pairs(filled: list[tuple[int, Any]], labels: list[int]) -> Iterator[LabelledValue]:
-    """The printed labels of one row, with all that stands before the next."""
+    """Yield each label of a known template in the row, with the cells up to the next label."""
     texts = dict(filled)
     for column, following in zip(labels, [*labels[1:], None], strict=bool(labels)):
         values = [
@@ -153,7 +153,10 @@ def _any_known(filled: list[tuple[int, Any]]) -> bool:
 
 
 def _labels(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[int]:
-    """Known labels, and short words where one is due: in a column of labels or after a value."""
+    """Yield the indexes in `filled` of a form row's labels.
+
+    Those are known labels, and short words in a column of labels or after a value.
+    """
     begun = valued = False
     for i, (column, value) in enumerate(filled):
         due = (begun and valued) or column in label_columns
@@ -167,14 +170,14 @@ def _labels(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[
 
 
 def _may_be_label(filled: list[tuple[int, Any]], i: int) -> bool:
-    """A short word without a figure, with a value of its own behind it."""
+    """Whether cell `i` is a short Chinese word followed by a value, so may be a form label."""
     value = filled[i][1]
     followed = i + 1 < len(filled) and not is_known(filled[i + 1][1])
     return followed and isinstance(value, str) and bool(_LABEL.fullmatch(value.strip()))
 
 
 def _join_values(cells: list[Any]) -> Any:
-    """What stands beside a label: 61 | 人 is one value, 53 | 56 are two."""
+    """Join the cells beside a label into one value: 61 | 人 → 61人, but 53 | 56 → 53、56."""
     if len(cells) < 2:
         return cells[0] if cells else ""
     numbers = sum(isinstance(cell, int | float) for cell in cells)
@@ -184,7 +187,7 @@ def _join_values(cells: list[Any]) -> Any:
 def as_table(
     sheet: Sheet, forms: list[FilledForm]
 ) -> tuple[list[ColumnHeading], Sheet, list[list[int]]]:
-    """The records as rows of one table; the third part says from which row each cell came."""
+    """Return the forms as a table: headings, a sheet with a row each, each cell's source row."""
     _add_caption_names(forms)
     words = {plain(h.text): h.text for record in forms for h, _, _ in reversed(record.cells)}
     order = {word: 0 for record in forms for word in (plain(h.text) for h, _, _ in record.cells)}

@@ -71,7 +71,10 @@ class NarrativeRule:
     def _question_refusals(
         self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]
     ) -> None:
-        """Ask about an answer that begins with a reason: 价格由市场定，跟他讲清楚了 refuses."""
+        """Turn the outcome into a question if its cell reads like a refusal with a reason.
+
+        For example 价格由市场定，跟他讲清楚了.
+        """
         place = self.match.columns[self.state.name] if self.state else len(row)
         text = cell_at(row, place)
         if self.state is None or not isinstance(text, str) or "，" not in text:
@@ -82,9 +85,9 @@ class NarrativeRule:
             flaws.append(ValueFlaw(self.state.name, "unknown_word", text))
 
     def _read_as_done(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
-        """Read a description of what was done as an outcome: 换了一台变压器 under 结果.
+        """Infer an outcome from a description of what was done: 换了一台变压器 under 结果.
 
-        A sentence is read in part; a single unknown word only gets a suggestion.
+        A sentence sets the value, marked as unsure; a short unknown word only gets a suggestion.
         """
         for flaw in [flaw for flaw in flaws if flaw.code == "unknown_word"]:
             field = self.match.kind.field(flaw.field)
@@ -125,7 +128,7 @@ class NarrativeRule:
         return end not in line.values and outcomes.is_only_a_verb(text)
 
     def _count_written_items(self, line: ImportLine, row: Sequence[Any]) -> None:
-        """Count items, not the numeral with which a text begins: 三级沉淀池布局不合理 is one."""
+        """Count a text's items if it merely begins with a numeral: 三级沉淀池布局不合理 is 1."""
         for field in self.listing:
             place = self.match.columns[field.name]
             raw = cell_at(row, place)
@@ -206,13 +209,13 @@ class NarrativeRule:
 
 
 def _holds_names(body: TableBody, match: RegisterMatch, name: str) -> bool:
-    """Whether most filled cells of a column that counts people name them."""
+    """Whether most filled cells of a headcount column list names instead of a number."""
     cells = [raw for _, raw in body.cells(match.columns[name]) if raw not in ("", None)]
     return sum(map(are_people, cells)) * 2 > len(cells)
 
 
 def _holds_words(body: TableBody, match: RegisterMatch, name: str) -> bool:
-    """Whether most cells of a column that counts things write them out."""
+    """Whether most filled cells of a count column hold text instead of a number."""
     cells = [raw for _, raw in body.cells(match.columns[name]) if raw not in ("", None)]
     return sum(isinstance(raw, str) and amounts.read(raw).value is None for raw in cells) * 2 > len(
         cells

@@ -30,7 +30,10 @@ def _has_flaw(flaws: list[ValueFlaw], field: ImportField) -> bool:
 
 
 class ImpliedChoiceRule:
-    """Fills the choice that settles a state, where no column says it."""
+    """Fills an empty choice from related text: the status cell, or brackets in the title.
+
+    不属受理范围 under 办理结果 implies the handling route.
+    """
 
     def __init__(self, match: RegisterMatch) -> None:
         register = BY_CODE[match.kind.code]

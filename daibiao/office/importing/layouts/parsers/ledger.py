@@ -91,7 +91,7 @@ class LedgerRule:
             self.reversals[at] = reduced
 
     def mark(self, line: ImportLine) -> None:
-        """Void, reduce or fill in the line, with a notice."""
+        """Apply a reversal or carried balance: void the entry or set its amount, with a notice."""
         at = line.row - 1
         if at in self.reductions and line.standing is LineStanding.CONFIRMED:
             name = next(name for name in MONEY_FIELDS if line.values.get(name))

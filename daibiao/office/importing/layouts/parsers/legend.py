@@ -27,7 +27,7 @@ MIN_ENTRIES = 2
 
 
 class SignLegend:
-    """Sign → the word that explains it; empty where a table explains nothing."""
+    """The legend near a table (√出席 ○请假); `words` maps symbols to words, and may be empty."""
 
     def __init__(self, body: TableBody) -> None:
         rows, start, end = body.rows, body.start, body.end
@@ -42,7 +42,7 @@ class SignLegend:
         )
 
     def word_for(self, raw: Any) -> Any:
-        """The word that a sign stands for; anything else as it is."""
+        """Return the legend's word for a symbol; any other value is returned unchanged."""
         if not self.words or not isinstance(raw, str):
             return raw
         return self.words.get(plain_cell(raw), raw)

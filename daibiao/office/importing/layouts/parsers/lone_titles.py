@@ -25,7 +25,10 @@ _DAY = re.compile(r"\d[年月./-]|年.+月")
 
 
 def find_lone_titles(match: RegisterMatch, body: TableBody, villages: Collection[str]) -> list[int]:
-    """Return the section rows that are records: one cell, worded like the titles in its column."""
+    """Return the single-cell rows that were classed as section titles but are records.
+
+    Their cell is in the title column and worded like the other titles there.
+    """
     register = BY_CODE[match.kind.code]
     index = match.columns.get(register.title)
     sections = [at for at, kind in body.kinds.items() if kind is RowKind.SECTION]
@@ -59,9 +62,9 @@ def find_lone_titles(match: RegisterMatch, body: TableBody, villages: Collection
 
 
 def report_lone_cells(match: RegisterMatch, body: TableBody) -> TableNotice:
-    """Return a warning of the single cells that may each be the beginning of a record.
+    """Return a warning that lists skipped single-cell rows which might be records.
 
-    In a table that begins with a section title, only those below the last record are meant.
+    In a table that begins with a section title, only those below the last record are listed.
     """
     sections = sorted(at for at, kind in body.kinds.items() if kind is RowKind.SECTION)
     if match.matrix or not sections or not match.columns:
@@ -101,7 +104,7 @@ def _lone_name(body: TableBody, at: int, index: int) -> str:
 
 
 def _is_worded_like(text: str, titles: Sequence[str], villages: Collection[str]) -> bool:
-    """Whether the text ends like a title (第三小组), or begins with a village as one does."""
+    """Whether the text resembles `titles`: the same ending (第三小组), or a leading village."""
     if _begins_with_village(text, villages):
         return any(_begins_with_village(title, villages) for title in titles)
     initials = {title[0] for title in titles}

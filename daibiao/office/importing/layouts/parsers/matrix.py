@@ -63,7 +63,7 @@ def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
 
 
 def split_renewal(line: ImportLine) -> Iterator[ImportLine]:
-    """Yield the board and, if it was renewed, its replacement."""
+    """Yield a wall board's record, and one for its replacement if it was renewed."""
     renewed_on, quantity = line.facts.pop(_RENEWED_ON, None), line.facts.pop(_QUANTITY, None)
     if quantity is not None:
         line.values.set(_QUANTITY, quantity, WHOLE_CELL)
@@ -81,14 +81,14 @@ def split_renewal(line: ImportLine) -> Iterator[ImportLine]:
 
 @dataclass
 class ColumnMeaning:
-    """What a wide column stands for: values that hold for every cell of it."""
+    """A cross-table column and the field values that its heading gives each of its cells."""
 
     heading: ColumnHeading
     values: dict[str, Any]
 
 
 class MatrixParser(TableParser):
-    """Yields one line per filled cell; a dash or an empty cell gives none."""
+    """Parses a cross table into one record per filled cell; dashes and blanks give none."""
 
     def __iter__(self) -> Iterator[ImportLine]:
         sides = [
@@ -119,7 +119,7 @@ class MatrixParser(TableParser):
         return self._event(heading)
 
     def _event(self, heading: ColumnHeading) -> dict[str, Any]:
-        """An event from its heading and the line under or over it; either may be the day."""
+        """Return an event's title and date from a column heading and the cells above and below."""
         parsed = dates.read_text(heading.text)  # in any notation: 2024、1、18
         is_a_day = parsed.days and parsed.days[0].day and not _WORDS.search(heading.text)
         title, days = ("", parsed.days) if is_a_day else split_day(heading.text)
@@ -204,9 +204,7 @@ class MatrixParser(TableParser):
         return usual
 
     def _read_cell(self, line: ImportLine, side: ColumnMeaning, raw: Any) -> ValueFlaw | None:
-        """Put the cell's value into the line; return a flaw (empty if fine), or None for no
-        line.
-        """
+        """Set the cell's value on the line; return its flaw (empty if fine), or None to skip it."""
         if self.register.is_roll:
             return self._read_presence(line, raw)
         text = cells.as_text(raw)
@@ -268,7 +266,7 @@ class MatrixParser(TableParser):
 
 
 def _condition_in_remark(line: ImportLine, side: ColumnMeaning) -> str:
-    """What the remark of a home says of the thing in this column: 电脑坏了，还没修."""
+    """Return the condition that the row's remark gives this column's item (电脑坏了), or ""."""
     thing = side.values.get("item")
     return (
         condition_from_notes(_UNIT_SUFFIX.sub("", thing), (line.values.get("remark"),))

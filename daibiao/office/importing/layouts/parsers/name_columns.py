@@ -18,7 +18,7 @@ _LONG = re.compile(r"[一-鿿]{4,6}")
 
 
 def columns_of_names(match: RegisterMatch, body: TableBody) -> frozenset[str]:
-    """The fields of persons whose cells are all shaped like names, some of them plain ones."""
+    """Return the person fields whose cells nearly all look like names, some surely so."""
     return frozenset(
         field.name
         for field in match.kind.fields

@@ -30,7 +30,10 @@ _DENIAL = re.compile("^(?:[尚暂还]?[未没]有?|[否待×])")
 
 
 class NamedSteps:
-    """Ticks the step that a word names. `states` are the columns of states without a field."""
+    """Marks the handling step that a status word (在办, 已答复) names as done.
+
+    `states` are the unmapped status columns.
+    """
 
     def __init__(
         self, match: RegisterMatch, states: Sequence[ColumnHeading], body: TableBody

@@ -32,7 +32,7 @@ _AN_OFFICE = re.compile(
 
 
 def find_nil_returns(match: RegisterMatch, body: TableBody) -> dict[int, RowKind]:
-    """Return the rows whose subject is a nil return (本月未排查出矛盾纠纷) and that name nobody."""
+    """Return the rows that say "nothing to report" (本月未排查出矛盾纠纷), each as a NOTE."""
     subjects = [match.columns[name] for name in _SUBJECTS if name in match.columns]
     if not subjects or match.matrix or BY_CODE[match.kind.code].is_roll:
         return {}
@@ -49,9 +49,10 @@ def find_nil_returns(match: RegisterMatch, body: TableBody) -> dict[int, RowKind
 
 
 def find_empty_entries(match: RegisterMatch, body: TableBody) -> dict[int, RowKind]:
-    """Return the untitled rows that report no visitors, or where a yes/no column is not yes.
+    """Return the rows without a title that hold no record, each as a NOTE.
 
-    That column must be unmapped, and yes in every titled row.
+    They say that nobody came, or have a no in an unmapped yes/no column that is yes in every titled
+    row.
     """
     title = match.columns.get(BY_CODE[match.kind.code].title, -1)
     if title < 0 or match.matrix or not body.empty(title):

@@ -4,7 +4,7 @@ from daibiao.office.parsing.lines import ImportLine
 
 
 class TableNotice:
-    """`words` holds the message for each field; `code` is that of the notice."""
+    """A notice about a whole table, shown on its first record; `words` has a text per field."""
 
     def __init__(self, words: dict[str, str], code: str = "usual") -> None:
         self.words, self.code = words, code

@@ -36,7 +36,7 @@ MIN_DISTINCT_SHARE = 0.7
 
 
 class ProgressRule:
-    """Reads progress for one table's lines; `year` is the table's year."""
+    """Infers how far a matter was handled from its remark or a dated status (2024年停用)."""
 
     def __init__(self, match: RegisterMatch, body: TableBody, year: int) -> None:
         self.match, self.year = match, year
@@ -86,7 +86,10 @@ class ProgressRule:
             self._suggest_done(flaws)
 
     def _read_dated_state(self, line: ImportLine, flaw: ValueFlaw, flaws: list[ValueFlaw]) -> None:
-        """Read a state without its date: in 2025, 2024年停用 is 停用 but 2026年完成 is not 完成."""
+        """Parse a status after removing its date, unless that is in a future year.
+
+        In 2025, 2024年停用 is 停用 but 2026年完成 is not 完成.
+        """
         match, field = _DAY.search(flaw.note), self.match.kind.field(flaw.field)
         if match is None or field is None or not field.choices:
             return

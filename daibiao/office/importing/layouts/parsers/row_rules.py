@@ -106,7 +106,7 @@ class RowYears:
         self.body, self.year = body, year
 
     def of(self, row: int) -> int | None:
-        """The year of a line, by its number from 1."""
+        """Return the year in the 年度 column of a row (counted from 1), or None."""
         cells = self.body.rows[row - 1] if self.column >= 0 else ()
         match = (
             _YEAR_IN_CELL.fullmatch(str(cells[self.column]).removesuffix(".0")) if cells else None
@@ -147,7 +147,7 @@ class RowRule(Protocol):
 
 
 class RowRules:
-    """Fills and doubts the lines of one table."""
+    """Runs a table's row rules, which derive missing values and flag doubtful ones."""
 
     def __init__(
         self, match: RegisterMatch, days: DateCellReader, body: TableBody, *, names_year: bool
@@ -207,14 +207,14 @@ class RowRules:
 
     @property
     def headings(self) -> list[ColumnHeading]:
-        """The columns without a field that the rules read."""
+        """The unmapped columns that the active row rules read."""
         states = self.second.read_from if self.second in self.active_rules else []
         steps = self.steps.headings if self.steps in self.active_rules else []
         people = self.participants.heading if self.participants in self.active_rules else None
         return [*states, *steps, *([people] if people else [])]
 
     def _lacks_one_state(self, body: TableBody) -> bool:
-        """Whether every line but one says what became of its matter."""
+        """Whether exactly one row of a long table leaves the status column blank."""
         if self.state not in self.match.columns:
             return False
         column = body.column(self.match.columns[self.state])
@@ -274,7 +274,7 @@ class RowRules:
     def read_date(
         self, line: ImportLine, field: ImportField, raw: Any, section: dict[str, Any]
     ) -> ValueFlaw | None:
-        """Read a date cell into the line; a bare 2016年 is accepted where the row can keep it."""
+        """Parse a date cell into the line and return any flaw; some fields accept a bare 2016年."""
         year = None
         if field.kind is Kind.DATE and not isinstance(raw, dt.date):
             if is_historic_field(field.name):
@@ -296,7 +296,7 @@ class RowRules:
         return None
 
     def find_cancellations(self, line: ImportLine, row: Sequence[Any]) -> list[ParsedRemark]:
-        """Return remarks that void or cancel a line: not held, or of another register."""
+        """Return remarks that exclude a record: it was not held, or belongs to another register."""
         if ELSEWHERE in line.facts and (text := line.facts.pop(ELSEWHERE)):
             line.repair("elsewhere", f"写明“{text}”，不在这本台账里计数")
             return [ParsedRemark(text=text, standing=LineStanding.VOID)]
@@ -322,7 +322,7 @@ class RowRules:
         return []
 
     def _infer_date(self, line: ImportLine) -> None:
-        """Give a line without a column for its day a year, if one is stated or likely."""
+        """Set a year-only date for a table without a date column, if one is stated or likely."""
         register, own = BY_CODE[self.match.kind.code], self.match.kind.field(self.day)
         lack = f"表里没有“{own.heading if own else ''}”"
         year = self.days.guide.year
@@ -354,8 +354,9 @@ class RowRules:
     def _handle_blank_date(
         self, line: ImportLine, row: Sequence[Any], section: dict[str, Any]
     ) -> list[ValueFlaw]:
-        """Date a line from 去年结转, or return a flaw suggesting its section's or neighbours'
-        date.
+        """Fill a blank date of a carried-over entry (去年结转), or else return a flaw.
+
+        The flaw suggests the month of the row's section or the date of its neighbours.
         """
         register = BY_CODE[self.match.kind.code]
         if is_opening(self.match, row):
@@ -381,7 +382,7 @@ class RowRules:
     def _fill_end_date(
         self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw], asked: Any
     ) -> None:
-        """Read the end date from the state (已完成（7月7日）), or let a remark supply it."""
+        """Set the end date from the status cell (已完成（7月7日）), or flag it if it is needed."""
         field = self.match.kind.field(self.ended)
         text = self._state_text(row)
         if field is not None and (day := find_day_in_cell(text)):

@@ -37,7 +37,7 @@ _CLOSED = "closed"
 
 
 class SecondStateRule:
-    """Fills the outcome, fate or step date that the main state column leaves open."""
+    """Fills a missing outcome, withdrawal or handling step from a second status column."""
 
     def __init__(self, match: RegisterMatch) -> None:
         fields = [] if match.matrix else match.kind.fields
@@ -102,7 +102,7 @@ class SecondStateRule:
 
     @staticmethod
     def _read_tick(line: ImportLine, step: ImportField, text: str, flaws: list[ValueFlaw]) -> None:
-        """Read √ under 是否答复. Of words that are neither yes nor no, the day is asked."""
+        """Mark a step as done for √ under 是否答复; flag text that is neither yes nor no."""
         is_known = step.name in (*line.values, *line.facts.get(TICKED, ()))
         if not text or is_nothing(text) or is_known or any(f.field == step.name for f in flaws):
             return
@@ -113,7 +113,7 @@ class SecondStateRule:
             flaws.append(ValueFlaw(step.name, "unreadable_date", text))
 
     def _read_undated_state(self, line: ImportLine, raw: Any) -> None:
-        """Take a state that stands in place of its date: 在建 under 挂牌日期, beside 未验收."""
+        """Set the status from a word written in place of a date: 在建 under 挂牌日期."""
         if self.stated and self.stated.choices and isinstance(raw, str):
             code = choice_words(self.stated.choices).get(remove_spaces(raw))
             if code in self.undated:
@@ -146,7 +146,7 @@ class SecondStateRule:
             line.values.set_if_empty(FATE, codes[0], origin_of_choice("Fate", text))
 
     def _read_step(self, line: ImportLine, text: str) -> None:
-        """Note a step that is only named (办结) as done; the line gives it a year later."""
+        """Mark a step that the text names (办结) as done; it gets a year-only date later."""
         field = self.days.get(_ALREADY.sub("", text))
         if field is not None and field.name not in line.values:
             line.facts[TICKED] = (*line.facts.get(TICKED, ()), field.name)

@@ -49,7 +49,7 @@ UNKNOWN_TITLE = "_stage"  # key of a section's values: its title, if not underst
 def infer_section_field(
     match: RegisterMatch, words: Sequence[str], villages: Collection[str]
 ) -> ImportField | None:
-    """Return the one field without a heading that most section titles fit, or None."""
+    """Return the unmapped field of which the section titles seem to be values, or None."""
     occasion = next((field for field in match.open if field.name == _OCCASION), None)
     if occasion and words and all(map(_AN_EVENT.fullmatch, words)):
         return occasion
@@ -69,7 +69,7 @@ def infer_section_field(
 
 
 def may_be_field_values(words: Sequence[str], villages: Collection[str]) -> bool:
-    """Whether there are several titles, and most are neither places nor times."""
+    """Whether section titles may be one field's values: several, mostly no places or times."""
     places = sum(
         bool(_A_PLACE.fullmatch(word)) or any(village.startswith(word) for village in villages)
         for word in words
@@ -92,10 +92,10 @@ def _score_choices(field: ImportField, words: Sequence[str]) -> float:
 
 @dataclass
 class SectionValues:
-    """The values of each section of a table.
+    """The field values that each section title gives the rows below it.
 
-    `stages` holds, by row, the titles that give the field `state`: the matter's progress, or
-    another field without a column.
+    If the titles are the values of one unmapped field, such as the status, `state` names that field
+    and `stages` holds the titles by row.
     """
 
     match: RegisterMatch
@@ -139,7 +139,7 @@ class SectionValues:
             self.unread = sum(self._is_unrecognized(texts[at], parts[at]) for at in parts)
 
     def _parse(self, at: int) -> dict[str, Any]:
-        """Field → value for the rows below."""
+        """Return the field values that the section title in row `at` gives the rows below."""
         if at in self.stages:
             return self._stage(self.stages[at])
         row, kind = self.body.rows[at], self.match.kind

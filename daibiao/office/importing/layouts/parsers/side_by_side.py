@@ -10,9 +10,9 @@ from daibiao.office.parsing.lines import ImportLine, UnreadColumn
 
 @dataclass(frozen=True)
 class SideBySideTables:
-    """Yields the lines of side-by-side tables in turn.
+    """Yields the records of side-by-side tables, one table after another.
 
-    A block for one period yields only the rows filled in for that period.
+    A block of columns for one period yields only the rows filled in for that period.
     """
 
     tables: list[TableParser] = field(default_factory=list)

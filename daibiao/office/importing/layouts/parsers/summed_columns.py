@@ -28,7 +28,7 @@ TEN_THOUSAND = 10_000
 
 
 class SummedParts:
-    """Adds up the columns under one parent heading, of which a field got only the first."""
+    """Sums the sub-columns of one heading (上午, 下午 under 来访选民) into its field."""
 
     def __init__(self, match: RegisterMatch, body: TableBody, unit: str = "") -> None:
         self.myriads = {
@@ -78,7 +78,7 @@ class SummedParts:
 
     @property
     def columns(self) -> set[int]:
-        """The columns that are read here."""
+        """The indexes of the part and total columns that this reads."""
         return {*self.wholes.values(), *(c for parts in self.parts.values() for c in parts)}
 
     @property
@@ -112,7 +112,7 @@ def _stage(heading: ColumnHeading) -> tuple[bool, bool]:
 
 
 def _words_and_figures(headings: Sequence[ColumnHeading]) -> list[int]:
-    """The columns of one sum in words and in figures: 大写 and 小写 must agree, not add up."""
+    """Return the columns of one amount in words (大写) and figures (小写), not to be added up."""
     return [h.column for way in ("大写", "小写") for h in headings if way in h.text]
 
 
@@ -123,7 +123,7 @@ def _parent_names_field(match: RegisterMatch, target: ImportField, parent: str) 
 
 
 def _is_alike(match: RegisterMatch, target: ImportField, heading: ColumnHeading) -> bool:
-    """Whether the heading is one more of the same kind: 镇代表 beside 县代表, not 村干部."""
+    """Whether a heading resembles the field's names: 镇代表 does for deputies, 村干部 not."""
     word = plain(heading.text)
     return (
         word in target.words
@@ -132,7 +132,7 @@ def _is_alike(match: RegisterMatch, target: ImportField, heading: ColumnHeading)
 
 
 def _is_a_part(match: RegisterMatch, target: ImportField, heading: ColumnHeading) -> bool:
-    """Whether only the group over a heading is known, not the heading: 上午 under 来访选民."""
+    """Whether a sub-heading may be a part of `target`, naming no other field: 上午 under 来访."""
     word = plain(heading.text)
     if not heading.parent or match_choice_codes(
         "Presence", word

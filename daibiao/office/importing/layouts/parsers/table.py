@@ -99,7 +99,10 @@ _Check = CountColumn | SignatureCheck | GapCheck | BalanceCheck | MissingAmountC
 
 
 def flag_unread_levels(match: RegisterMatch, body: TableBody) -> dict[str, tuple[str, ...]]:
-    """Return the fact for every line if unread text mentions a county or city, else {}."""
+    """Return facts that stop a roster's level from defaulting to the township, or {}.
+
+    They are set if the level has no column and unmapped text mentions a county or city.
+    """
     is_open = any(field.name == _LEVEL and field.required for field in match.open)
     mentions_level = is_open and any(map(_ANOTHER_LEVEL.search, _unread_texts(match, body)))
     return {POSSIBLY_UNREAD_FACT: (_LEVEL,)} if mentions_level else {}
@@ -125,7 +128,10 @@ def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> It
 
 
 def _may_be_lost(field: ImportField, raw: Any, flaw: ValueFlaw | None) -> bool:
-    """Whether a cell has extra words, or an unknown word whose flaw another cell may settle."""
+    """Whether part of a cell's text may not be stored, so that the remark should keep it.
+
+    That is extra words beside the value, or an unknown word that another cell may overrule.
+    """
     if flaw and flaw.code == "unknown_word" and field.choices:
         return not is_listed(field.choices, flaw.note)
     return has_extra_words(field, raw)
@@ -141,7 +147,10 @@ def _keep_unless_shown(line: ImportLine, field: ImportField, text: str) -> None:
 
 @dataclass
 class TableParser:
-    """The rows of one header, up to ``end``; ``context`` holds what the title says."""
+    """Parses the rows from a header down to `end` into records.
+
+    `context` holds the values taken from the title and the text around the table.
+    """
 
     sheet: Sheet
     header: TableHeader
@@ -300,7 +309,7 @@ class TableParser:
 
     @property
     def needs_check(self) -> bool:
-        """Whether the table has totals, undated sums, or rows that repeat each other."""
+        """Whether a user should look over the table: it has totals, undated sums or duplicates."""
         if self.total.totals or self.total.parts:
             return True
         day = self.match.columns.get(self.kind.day)
@@ -379,7 +388,7 @@ class TableParser:
         return line
 
     def _add_rows_below(self, line: ImportLine, at: int) -> None:
-        """Keep the words of following rows that fill only unmapped columns: a second finding."""
+        """Append to the record the text of following rows that fill only unmapped columns."""
         for below in range(at + 1, self.end):
             if below in self.body.kinds or self._has_content(below):
                 return
@@ -404,7 +413,7 @@ class TableParser:
     def _cell(
         self, line: ImportLine, column: ColumnParser, raw: Any, section: dict[str, Any]
     ) -> ValueFlaw | None:
-        """Read a cell by itself."""
+        """Parse one cell into the line; return its flaw, or None."""
         name = column.field.name
         if isinstance(raw, str) and raw in ERRORS:
             return ValueFlaw(name, "broken_formula", raw)
@@ -495,7 +504,7 @@ class TableParser:
                 line.repair("merged_sum", words, field=name)
 
     def _flag_suspect_cells(self, line: ImportLine, at: int, flaws: list[ValueFlaw]) -> None:
-        """An amount far from its column, and a formula without its result."""
+        """Add flaws for outlying amounts, uncomputed formulas and unclear cells of a photo."""
         odd = self.outliers.get(at)
         if odd and not any(flaw.field == odd.field for flaw in flaws):
             note = cells.as_text(self.sheet.rows[at][self.match.columns[odd.field]])

@@ -38,7 +38,7 @@ CHUNK_ROWS = 1000  # rows that are searched together
 
 @dataclass
 class TableBody:
-    """The rows under a header; ``kinds`` holds those that are no data, counted from 0."""
+    """The rows under a header; `kinds` classifies the non-data rows, by index from 0."""
 
     sheet: Sheet
     header: TableHeader
@@ -65,7 +65,7 @@ class TableBody:
                 yield at, row[index] if index < len(row) else ""
 
     def column(self, index: int) -> list[Any]:
-        """Return the cells of `cells` without row numbers, ten times faster."""
+        """Return a column's data cells as a list; ten times faster than `cells`."""
         rows, begun = [], self.start
         for at in sorted(self.kinds):
             if self.start <= at < self.end:
@@ -161,7 +161,7 @@ class TableBody:
             self.kinds |= {at: RowKind.TOTAL for at in rest if _numbers(self.rows[at])}
 
     def _mark_unlabelled_total(self) -> None:
-        """A last line whose numbers add up those above it is a total, whatever it is called."""
+        """Class the last row as a total if its numbers are the sums of the rows above."""
         last = next((at for at in reversed(range(self.start, self.end)) if self._is_data(at)), -1)
         numbers = _numbers(self.rows[last]) if last >= 0 else {}
         if (
@@ -201,7 +201,7 @@ class TableBody:
         return _count_adjacent_repeats(filled) <= 0.4 * len(filled)
 
     def leaves_days_blank(self, index: int) -> bool:
-        """Like `leaves_blanks` for dates: there must be many blanks and few repeated dates."""
+        """Whether blanks in a date column mean "as above": many blanks, few repeated dates."""
         texts = self.column(index)
         filled = [text for text in texts if text not in ("", None)]
         if not filled or texts[0] in ("", None) or len(filled) > 0.85 * len(texts):
@@ -220,7 +220,7 @@ class TableBody:
         return tops
 
     def filled_down(self, columns: Collection[int]) -> dict[tuple[int, int], Any]:
-        """The value of merged cells for every row they cover."""
+        """Return, by (row, column), the top value for each lower cell of a vertical merge."""
         return {
             (at, column): cell_at(self.rows[top], column) if top < len(self.rows) else ""
             for (at, column), top in self.merged_below(columns).items()

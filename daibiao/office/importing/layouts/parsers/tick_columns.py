@@ -29,7 +29,7 @@ Answer = tuple[int, str]  # column, value
 
 
 class TickColumns:
-    """Fills the choices that have no column of their own from the columns that are ticked."""
+    """Fills a choice field from one check-mark column per option: √ under 书面协议."""
 
     start_field = "started_on"
 
@@ -81,7 +81,10 @@ class TickColumns:
                 self._ask_missing_tick(line, name)
 
     def _read_start_date(self, line: ImportLine, row: Sequence[Any], answers: list[Answer]) -> None:
-        """Set the beginning to the day under a level: 2021.11.18 under 镇级; the town's first."""
+        """Set a mandate's start from a date written in place of a check mark under 镇级 etc.
+
+        The township level's date is preferred.
+        """
         if self.start_field not in self.open_days:
             return
         for column, _ in sorted(answers, key=lambda answer: answer[1] != _TOWNSHIP_LEVEL):
@@ -93,7 +96,7 @@ class TickColumns:
                 return
 
     def _ask_missing_tick(self, line: ImportLine, name: str) -> None:
-        """Ask for the outcome if the line has an end date but no tick."""
+        """Add a question about the outcome if the record has an end date but no check mark."""
         proof = OUTCOME_PROOFS.get((self.code, name))
         if proof and proof.end_date_field in line.values:
             line.doubt(
@@ -115,7 +118,10 @@ def _choice_of_heading(field: ImportField, heading: ColumnHeading) -> str:
 
 
 def _hold_ticks(body: TableBody, columns: Sequence[int]) -> bool:
-    """Ticks and nothing else: a number under 满意 counts votes, but 1 in one of them is a tick."""
+    """Whether the columns hold only check marks, or only 1s with at most one in each row.
+
+    Other numbers under 满意 count votes.
+    """
     marks = [(at, raw) for c in columns for at, raw in body.cells(c) if raw not in ("", None)]
     if len(marks) >= MIN_TICKS and all(raw in _ONES for _, raw in marks):
         return len({at for at, _ in marks}) == len(marks)
@@ -135,7 +141,7 @@ def _is_a_tick(text: str) -> bool:
 
 
 def _is_marked(value: Any) -> bool:
-    """A day under the name of a level is as good as a tick."""
+    """Whether a cell selects its column's option: a check mark, 1, yes or a full date."""
     if value in ("", None):
         return False
     return (

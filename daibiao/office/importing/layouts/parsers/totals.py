@@ -20,7 +20,7 @@ _NEVER_ADDED = frozenset({"balance", "rate"})
 
 
 class _Sums:
-    """What the lines of a table add up to: all of them, and those that count."""
+    """Running sums of a table's fields: over all records, confirmed ones and unstruck ones."""
 
     def __init__(self, names: Iterable[str]) -> None:
         self.every = dict.fromkeys(names, 0.0)
@@ -46,7 +46,7 @@ class _Sums:
         return any(abs(totals[name] - total) < TOLERANCE for totals in sums)
 
     def explain(self, name: str, total: float) -> str:
-        """Return which lines would account for another total, as the end of a sentence, or ""."""
+        """Return a clause naming the rows that the written total may have left out, or ""."""
         rows, excess = self.by_row[name], self.counted[name] - total
         running = itertools.accumulate(value for _, value in rows)
         for (row, _), so_far in zip(rows, running, strict=True):

@@ -64,9 +64,10 @@ _STATE = re.compile(
 
 
 class UnmappedColumns:
-    """`headings` are the unassigned columns, and `taken` the indexes that are read.
+    """Finds the columns that no field reads, keeps their cells for the remark, lists them.
 
-    Headings in `noted` are not reported as unread.
+    `headings` are the unassigned columns, and `taken` the indexes that are read. Headings in
+    `noted` are not reported as unread.
     """
 
     def __init__(
@@ -153,7 +154,7 @@ def _state_from_checkbox(note: str) -> str:
 
 
 def take_void_remarks(flaws: list[ValueFlaw], state: str) -> list[ParsedRemark]:
-    """Remove the flaws for voiding words (无效, 重复件) in the state column; return remarks."""
+    """Remove the status field's flaws for voiding words (无效, 重复件); return them as remarks."""
     void = []
     for flaw in [flaw for flaw in flaws if flaw.field == state and flaw.note]:
         if (remark := remarks.parse_remark(flaw.note)).standing is LineStanding.VOID:
@@ -163,13 +164,13 @@ def take_void_remarks(flaws: list[ValueFlaw], state: str) -> list[ParsedRemark]:
 
 
 def extract_cancellation(note: str) -> str:
-    """Words that call an event off, of a line that says nobody came: 照片编号：下雨没搞，取消."""
+    """Return an unmapped cell's text if it says the event was not held (下雨，取消), or ""."""
     text = note.partition("：")[2]
     return text if remarks.parse_remark(text).standing in _NOT_HELD else ""
 
 
 def extract_not_held(raw: Any) -> str:
-    """Return the words by which an event was not held (封路，没有开), or ""."""
+    """Return the phrase saying that an event was not held (没有开 in 封路，没有开), or ""."""
     match = _NOT_DONE.search(raw) if isinstance(raw, str) else None
     return match[1] if match else ""
 
@@ -196,7 +197,7 @@ def was_not_opened(raw: Any) -> bool:
 
 @lru_cache(maxsize=4096)
 def parse_informal_remark(text: str) -> ParsedRemark:
-    """A remark, in whatever words: 停电，没有上 and 推到明年一月."""
+    """Parse a remark, also understanding colloquial words: 停电，没有上 and 推到明年一月."""
     written = text
     for pattern, word in _INFORMAL_WORDS:
         written = pattern.sub(word, written)
@@ -216,7 +217,7 @@ def _few_words(body: TableBody, index: int) -> tuple[tuple[str, int], ...]:
 
 
 def says_failure(heading: str, word: str) -> bool:
-    """Whether a cell may say that its row came to nothing: 失败, or 否 under 是否到账."""
+    """Whether a cell may say that the row's payment or event failed: 失败, 否 under 是否到账."""
     if _SUCCESS_HEADING.search(heading) and parse_yes_no(word) is False:
         return True
     return bool(_FAILED.search(word) or _NOT_CARRIED_OUT.search(word))

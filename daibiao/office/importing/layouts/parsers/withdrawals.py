@@ -52,7 +52,7 @@ class WithdrawalRule:
         self.applies = not match.matrix and (has_fields or match.kind.day in match.columns)
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Record the ending, and drop the flaws that it explains."""
+        """Record a withdrawal, dissolution or by-election, and drop the flaws that it explains."""
         if self.has_fate and _BY_NO_DEPUTY.search(
             cell_text := str(line.values.get("remark") or "")
         ):
@@ -93,7 +93,7 @@ def _is_dissolution(raw: Any) -> bool:
 
 
 def _confirm_written_year(line: ImportLine, flaw: ValueFlaw) -> dt.date | None:
-    """Return the date as written if the line's other cells support its year, else None.
+    """Return a date suspected of a wrong year as written, if other cells support it, or None.
 
     A matter handled in April arose the November before, not the one after.
     """

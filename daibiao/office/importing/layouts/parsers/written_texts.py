@@ -31,7 +31,10 @@ _STATED_COUNT = re.compile(
 
 
 class WrittenTexts:
-    """Notes such words among a line's facts. Unlike a row rule, it cannot be switched off."""
+    """Keeps in a line's facts the text of cells from which only a count or choice is stored.
+
+    Unlike a row rule, it cannot be switched off.
+    """
 
     def __init__(self, match: RegisterMatch) -> None:
         hints = BY_CODE[match.kind.code].import_hints
@@ -82,7 +85,7 @@ class WrittenTexts:
                 flaw.note = f"请假：{flaw.note}"
 
     def extend_story(self, line: ImportLine, row: Sequence[Any]) -> None:
-        """Add the statements of a row to the line's story."""
+        """Append the row's descriptive text to the record's problem, action and result."""
         for part, column in self._story_columns.items():
             if _is_statement(cell := cell_at(row, column)):
                 add_to_story(line, part, as_written(cell))
@@ -101,7 +104,7 @@ def _note_listed_opinions(line: ImportLine, cell: Any) -> None:
 
 
 def _find_column(match: RegisterMatch, name: str) -> int | None:
-    """Return the field's column. One of words, not numbers, may have been left unassigned."""
+    """Return the index of an unmapped column headed like the field, else its own, or None."""
     field = match.kind.field(name)
     words = field.words if field else frozenset()
     unassigned = (heading.column for heading in match.rest if words & {*heading.spellings})
@@ -109,7 +112,7 @@ def _find_column(match: RegisterMatch, name: str) -> int | None:
 
 
 def _is_statement(cell: Any) -> bool:
-    """Whether a cell says what was found, and not how many things or that there were none."""
+    """Whether a cell holds descriptive text, and not a bare count, 无 or a ditto mark."""
     if not isinstance(cell, str):
         return False
     text = cell.strip()

@@ -51,7 +51,7 @@ _HEADING_BY_UNIT = {
 
 
 def split_by_direction(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Add income and expense columns on the right, according to the direction column."""
+    """Split an amount column into income and expense columns according to a 收/支 column."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     direction = next((h for h in header.headings if _is_direction_column(h, body)), None)

@@ -33,9 +33,10 @@ _DAY_AFTER = re.compile(r"(?<=\w)\s*[\d./年月-]+日?$")
 
 
 def join_answers(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Replace such columns with one that names the filled column.
+    """Merge one-option-per-column layouts (还没动, 正在弄, 弄好了) into one choice column.
 
-    Dates and other text move to new columns on the right (`TableHeader.moved`).
+    Each cell names the column that was filled. Dates and other text move to new columns on the
+    right (`TableHeader.moved`).
     """
     start = header.row + header.height
     sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -68,7 +69,7 @@ def join_answers(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, Ta
 
 
 def state_heading_for(words: Sequence[str]) -> str:
-    """Return the column heading for words that are states of one matter, or ""."""
+    """Return a heading for a column of these words if they are all status options, or ""."""
     headings = [ColumnHeading(0, word) for word in words]
     fitting = (
         (len({_code_of_heading(c, h) for h in headings}), c)
@@ -80,7 +81,7 @@ def state_heading_for(words: Sequence[str]) -> str:
 
 
 def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading]) -> bool:
-    """Whether some column holds states: 好了 1/17, 还在办, 办不成."""
+    """Whether any column holds status words: 好了 1/17, 还在办, 办不成."""
     for heading in headings:
         cells = [row[heading.column] for row in rows[:SAMPLE_ROWS] if heading.column < len(row)]
         words = [_DAY_AFTER.sub("", cell) for cell in cells if isinstance(cell, str) and cell]
@@ -120,7 +121,7 @@ def _state_choices() -> list[str]:
 
 @cache
 def _all_choices() -> tuple[str, ...]:
-    """States first, then every other choice of a register: what sort of meeting it was."""
+    """Return the names of the registers' choice lists, status lists first."""
     columns = (column for register in REGISTERS for column in register.columns)
     others = (c.choices.__name__ for c in columns if c.choices and c.kind is Kind.CHOICE)
     return tuple(dict.fromkeys([*_state_choices(), *others]))
@@ -146,7 +147,7 @@ def _state(choices: str, word: str) -> str:
 
 
 def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
-    """Whether nearly every line fills in one of them and none several, some with a tick."""
+    """Whether most rows fill exactly one of the columns, some with √ and none with a number."""
     filled_cells = [[row[c] for c in columns if cell_at(row, c) not in ("", None)] for row in rows]
     lines = [cells for cells in filled_cells if cells]
     filled = sum(any(value not in ("", None) for value in row) for row in rows)

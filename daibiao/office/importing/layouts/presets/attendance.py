@@ -40,7 +40,7 @@ _PRESENCE_BY_ANSWERS = {(True, False): "出席", (False, True): "请假", (False
 def resolve_attendee_names(
     sheet: Sheet, header: TableHeader, end: int
 ) -> tuple[Sheet, TableHeader]:
-    """Replace such phrases with the names of those who were due and came."""
+    """Replace phrases such as 都来了 or 只有李世忠来了 with names from the on-duty column."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     came = [h.column for h in header.headings if _refers_to_duty_list(body, h)]
@@ -101,7 +101,10 @@ def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
 
 
 def join_presence(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Join the two columns; unclear answers become text that will raise a question."""
+    """Merge 是否签到 and 是否请假 into one presence column.
+
+    Unclear or conflicting cells become text that will raise a question.
+    """
     came, excused = (
         next((h for h in header.headings if pattern.fullmatch(plain(h.text))), None)
         for pattern in (_CAME, _EXCUSED)

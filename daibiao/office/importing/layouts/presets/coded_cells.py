@@ -49,7 +49,7 @@ MIN_CELLS = 3
 
 
 def add_colour_columns(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Add columns that give the meaning of each row's colour."""
+    """Add columns that spell out each row's colour, as a note defines it: 绿色：已经办好."""
     start = header.row + header.height
     around = (
         sheet.rows[max(0, header.row - LEGEND_ROWS) : header.row]
@@ -121,7 +121,7 @@ def _row_colour(sheet: Sheet, at: int, words: dict[str, str]) -> str:
 
 
 def expand_letter_codes(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Replace letters with their words, in columns that hold nothing else.
+    """Replace codes with their words from a note (A一般户；B脱贫户), in columns of only codes.
 
     A heading may define its own: 调处结果（①签订协议书②口头协议）.
     """
@@ -186,7 +186,7 @@ def _legend_names_column(legend: str, headings: Sequence[ColumnHeading]) -> bool
 
 
 def _attendance_legend(around: Sequence[Sequence[Any]]) -> dict[str, str]:
-    """A legend whose words say who came: 1.出席 2.请假, numbered like any other notes."""
+    """Return code → word from a note that defines attendance codes (1.出席 2.请假), or {}."""
     for text in _note_texts(around):
         words = _legend_in(_APART.sub("；", _DOTTED.sub("=", text)))
         presence_words = sum(
@@ -201,7 +201,10 @@ def _attendance_legend(around: Sequence[Sequence[Any]]) -> dict[str, str]:
 def _attendance_columns(
     rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading], words: dict[str, str]
 ) -> dict[int, dict[str, str]]:
-    """Return the legend for each event column; unlike others, one may hold a single code."""
+    """Return {column index: `words`} for the columns filled with those attendance codes.
+
+    Unlike other coded columns, one may repeat a single code.
+    """
     marked = {}
     for heading in headings:
         if heading.spellings[-1] in SEQ or _COUNTS.search(heading.spellings[-1]):
@@ -234,7 +237,7 @@ def _letter(raw: Any) -> str:
 
 
 def _holds_letters(rows: Sequence[Sequence[Any]], column: int, words: dict[str, str]) -> bool:
-    """Letters, and below them perhaps the line that explains them."""
+    """Whether a column holds several of the codes in `words`, and at most one other cell."""
     letters = [_letter(row[column]) for row in rows if column < len(row)]
     letters = [text for text in letters if text]
     known = [text for text in letters if text in words]

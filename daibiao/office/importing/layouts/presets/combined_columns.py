@@ -182,7 +182,7 @@ def _split_column(
 
 
 def split_kind_prefix(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Move the prefix to a new column on the right, unless a kind column exists."""
+    """Move a type prefix (走访慰问：看望五保户) to a new column, unless a type column exists."""
     if any(_KIND_HEADING.search(heading.text) for heading in header.headings):
         return sheet, header
     start = header.row + header.height
@@ -207,7 +207,7 @@ def _have_kind_prefixes(cells: Sequence[Any]) -> bool:
 
 @cache
 def _is_kind(word: str) -> bool:
-    """Whether some register knows the word as the kind of its rows."""
+    """Whether the word is an option of any register's `kind` field, such as 走访慰问."""
     return any(
         match_choice_codes(field.choices, word)
         for kind in register_schemas()

@@ -99,7 +99,10 @@ def _is_entry_of_a_month(row: Sequence[Any], month: int, day: int) -> bool:
 
 
 def _read_year_and_month(row: Sequence[Any], year: int | None, month: int) -> dict[int, int | None]:
-    """Return the year and month that a row gives, by column: 1, or 23年12 in one cell."""
+    """Return a row's year and month numbers by column index.
+
+    A year written in the month cell (23年12) has the key `_INLINE_YEAR`.
+    """
     numbers = {place: _number(row, place) for place in (year, month) if place is not None}
     written: dict[int, int | None] = {
         at: written for at, written in numbers.items() if written is not None
@@ -138,7 +141,7 @@ def _rename_day_column(header: TableHeader) -> TableHeader:
 
 
 def _find_date_columns(header: TableHeader) -> tuple[int | None, int, int] | None:
-    """The columns of year, month and day; month and day stand side by side, whichever is first."""
+    """Return the (year or None, month, day) columns; None without adjacent month and day."""
     words = {heading.column: plain(heading.text) for heading in header.headings}
     for month, word in words.items():
         day = next((at for at in (month + 1, month - 1) if words.get(at) in _DAY), None)
@@ -149,7 +152,7 @@ def _find_date_columns(header: TableHeader) -> tuple[int | None, int, int] | Non
 
 
 def _holds_days_of_month(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    """Whether a column holds days of a month alone: 日期 beside 月份 may be the whole day."""
+    """Whether most cells are day numbers (1–31); 日期 beside 月份 may hold full dates."""
     cells = [row[column] for row in rows if cell_at(row, column) not in ("", None)]
     filled = [value for value in cells if not is_ditto(str(value))]
     numbers = [_number([value], 0) for value in filled[:SAMPLE_ROWS]]
@@ -221,7 +224,7 @@ def _first_day(row: Sequence[Any]) -> int | None:
 
 
 def extract_meeting_date(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Add a date column on the right, if no other column has the row's date."""
+    """Add a date column from meeting names (第2次会议（3月14日）) if the table has none."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + MEETING_SAMPLE_ROWS)]
     if any(_is_own_day(body, heading) for heading in header.headings):

@@ -38,7 +38,7 @@ MIN_PAIRS = 2
 
 
 def spread_equipment(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Give each listed item its own column on the right."""
+    """Expand cells that list equipment (桌椅11套，电脑2台) into one column for each item."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     if not _may_list_things(body, header):
@@ -75,7 +75,7 @@ def spread_equipment(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet
 
 
 def _may_list_things(rows: Sequence[Sequence[Any]], header: TableHeader) -> bool:
-    """Whether the first column beside the homes does: in most tables it does not."""
+    """Whether the first column besides home, serial and remark lists equipment; a quick test."""
     others = (h for h in header.headings if plain(h.text) not in SEQ | REMARK)
     first = next((h for h in others if not _names_homes(h)), None)
     if first is None:
@@ -105,7 +105,7 @@ def _texts(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
 
 
 def _lists_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    """Whether half of the cells count several things that a home is furnished with."""
+    """Whether at least half of a column's cells list several known pieces of equipment."""
     texts = _texts(rows, column)
     counted = [[plain(name) in EQUIPMENT for name, *_ in parse_equipment(text)] for text in texts]
     lists = sum(sum(known) >= MIN_ITEMS for known in counted)
@@ -113,7 +113,7 @@ def _lists_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
 
 
 def _names_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    """Whether each cell names such a thing, or none is filled."""
+    """Whether every filled cell of a column names equipment; True if none is filled."""
     return all(any(True for _ in parse_equipment(text)) for text in _texts(rows, column))
 
 

@@ -34,14 +34,14 @@ def split_labelled_cells(sheet: Sheet, header: TableHeader, end: int) -> tuple[S
 
 
 def unpad_labels(text: str) -> str:
-    """The text with 组长： for 组　长：."""
+    """Remove the padding spaces inside labels: 组　长： → 组长：."""
     return _WIDENED.sub(lambda label: remove_spaces(label[1]), text)
 
 
 def _labels(cells: Sequence[Any]) -> list[str]:
-    """The headings that most cells of a column name, in their order; nothing where few do.
+    """Return the labels (组长, 组员) in a column's cells, in order; [] unless most have several.
 
-    One alone may be the line below a table that says who made it.
+    A single such cell may be the signature line below the table.
     """
     pairs_of_each = [dict(_pairs(raw)) if isinstance(raw, str) else {} for raw in cells]
     several = sum(len(pairs) >= MIN_LABELS for pairs in pairs_of_each)

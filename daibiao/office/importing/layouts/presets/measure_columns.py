@@ -38,7 +38,7 @@ _IN_PROGRESS = re.compile(r"(?:正?在|待|拟|将|暂缓|继续).{1,4}|.{1,4}�
 
 
 def join_measure_columns(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Join pairs of an item and its mark into a list of items and the number of those done."""
+    """Merge columns 措施一, 落实否, 措施二, 落实否… into a list of measures and a count done."""
     start = header.row + header.height
     pairs = [*_pairs(header.headings)]
     marks = [mark.column for _, mark in pairs]
@@ -64,7 +64,7 @@ def join_measure_columns(sheet: Sheet, header: TableHeader, end: int) -> tuple[S
 def _count_from_mark_column(
     sheet: Sheet, header: TableHeader, end: int
 ) -> tuple[Sheet, TableHeader]:
-    """Count what was done in a column of measures beside one of marks: 措施 and 已落实."""
+    """Replace words under 已落实 (是, 落实1项) with the number of the row's measures done."""
     start = header.row + header.height
     measures = [h for h in header.headings if _heading_matches(_MEASURES, h) and "序" not in h.text]
     marks = [
@@ -96,7 +96,7 @@ def _count_from_mark_column(
 
 
 def _count_inline_marks(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Count the marks in a column of measures: 养鸡50只√ 教养蚕×, or 1、养鸡（已办）."""
+    """Add a column that counts the measures marked done in a cell: 养鸡50只√ 教养蚕×."""
     start, rows = header.row + header.height, list(sheet.rows)
     measures = [h for h in header.headings if _heading_matches(_MEASURES, h)]
     marked = [
@@ -123,7 +123,7 @@ def _count_inline_marks(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sh
 
 
 def _parse_marked_items(raw: Any) -> list[tuple[str, bool]]:
-    """Each thing and whether it was done; nothing where fewer than half have such a mark."""
+    """Return (item, is done) for a list such as 1、养鸡（已办）; [] if under half are marked."""
     if not isinstance(raw, str):
         return []
     if _ALL_TICKED.fullmatch(raw):
@@ -152,7 +152,7 @@ def _heading_matches(words: re.Pattern[str], heading: ColumnHeading) -> bool:
 
 
 def _parse_done_count(raw: Any, total: int) -> int | None:
-    """How many were done: 是 and 全落实了 all, 落实1项，差1项 one; None for anything else."""
+    """Return how many of `total` a cell says were done (是 → all, 落实1项 → 1), or None."""
     text = remove_spaces(str(raw))
     if written := _DONE_COUNT.match(text):
         return int(amounts.read_text(written[1]).value or 0)
@@ -165,7 +165,7 @@ def _parse_done_count(raw: Any, total: int) -> int | None:
 
 
 def is_number(raw: Any) -> bool:
-    """Whether the cell is a number, which may count what was done."""
+    """Whether the cell is a number or a string of digits."""
     return isinstance(raw, int | float) or str(raw).strip().isdigit()
 
 

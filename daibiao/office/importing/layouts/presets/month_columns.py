@@ -71,7 +71,10 @@ def join_month_marks(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet
 
 
 def _parse_mark(month: str, raw: Any, legend: SignLegend) -> _Mark:
-    """Return the cell's mark; `unknown` holds text that is neither planned nor done."""
+    """Parse a work plan's cell under a month as planned (○) or done (●), with its date.
+
+    Text that is neither goes to `unknown`.
+    """
     if isinstance(raw, dt.date):
         return _Mark(format_day(raw), done=True)
     text = str(legend.word_for(raw)).strip()

@@ -92,7 +92,11 @@ def _is_update_column(heading: ColumnHeading) -> bool:
 def _merge_rows(
     first: Sequence[Any], later: Sequence[Any], update_columns: dict[int, ColumnHeading]
 ) -> list[Any]:
-    """Join the progress texts; keep the latest outcome and step date, and the first own date."""
+    """Return a record's row merged with a follow-up row.
+
+    Progress texts are joined. The later outcome and step dates win, but the record keeps its first
+    main date.
+    """
     row = [*first, *[""] * (len(later) - len(first))]
     for column, heading in update_columns.items():
         new = cell_at(later, column)
@@ -112,7 +116,10 @@ def _merge_rows(
 
 
 def count_members(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Keep the first line of each household, with the names of all its members."""
+    """Collapse a table with a row per family member into a row per household.
+
+    The first row is kept, with the members' names and number.
+    """
     body = range(header.row + header.height, min(end, len(sheet.rows)))
     kin = next((h for h in header.headings if _is_relationship_column(sheet.rows, h, body)), None)
     if kin is None:
@@ -190,7 +197,7 @@ def _text(row: Sequence[Any], column: int) -> str:
 
 
 def spread_items(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Give each item a column on the right, and keep one row per record."""
+    """Pivot item rows (收入项目 beside 金额) into a column per item and one row per record."""
     start = header.row + header.height
     rows = list(sheet.rows)
     for labels, values in itertools.pairwise(header.headings):
@@ -226,7 +233,10 @@ def spread_items(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, Ta
 
 
 def _items(rows: Sequence[Sequence[Any]], labels: int, values: int) -> list[str]:
-    """The words of a column, if they are headings that come again and again, beside numbers."""
+    """Return the distinct words of column `labels` if they can become columns, else [].
+
+    They must be known headings that recur, with numbers in column `values`.
+    """
     words = [word for row in rows if (word := word_at(row, labels))]
     items = [*dict.fromkeys(words)]
     if not MIN_ITEMS <= len(items) <= MAX_ITEMS or len(words) < MIN_REPEATS * len(items):

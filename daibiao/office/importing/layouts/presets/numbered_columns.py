@@ -74,7 +74,7 @@ def join_numbered(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, T
 
 
 def _merged_runs(sheet: Sheet, header: TableHeader) -> list[tuple[str, list[ColumnHeading]]]:
-    """Headings that are merged over columns without headings of their own: 议题 over three."""
+    """Return (text, columns) for each heading merged across several columns: 议题 over three."""
     taken = {heading.column: heading for heading in header.headings}
     runs = []
     if header.height == 1:
@@ -87,7 +87,7 @@ def _merged_runs(sheet: Sheet, header: TableHeader) -> list[tuple[str, list[Colu
 
 
 def _runs(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[ColumnHeading]]]:
-    """Neighbours that say the same word, with 1, 2, 3 … behind it or without."""
+    """Yield (stem, columns) for adjacent headings that are equal or numbered: 议题一, 议题二."""
     for key, same in itertools.groupby(headings, lambda heading: (heading.parent, heading.text)):
         if len(repeated := list(same)) >= MIN_COLUMNS:
             yield key[1].strip(), repeated
@@ -106,7 +106,7 @@ def _runs(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[ColumnH
 
 
 def _opponents(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[ColumnHeading]]]:
-    """The two sides of a dispute, a column each: 甲方 beside 乙方."""
+    """Yield (当事人, both columns) for adjacent headings of a dispute's parties: 甲方, 乙方."""
     for one, other in itertools.pairwise(headings):
         if _OPPONENTS.fullmatch(f"{plain(one.text)} {plain(other.text)}"):
             yield _PARTIES, [one, other]
@@ -172,7 +172,7 @@ def _join_row(row: Sequence[Any], columns: Sequence[int], *, names: bool) -> lis
 
 
 def rename_serial_column(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Rename such a column to 序号, unless its heading is a field, such as 会次."""
+    """Rename a first column of 1, 2, 3… to 序号, unless its heading is a field such as 会次."""
     first = min(header.headings, key=lambda heading: heading.column, default=None)
     if first is None or _OF_TIME.search(first.text):
         return sheet, header

@@ -31,10 +31,10 @@ def split_clauses(
     kept: Collection[int],
     remarks: Collection[int],
 ) -> tuple[Sheet, TableHeader]:
-    """Return copies with a new column, right of all others, for each question of each column.
+    """Return sheet and header with sentences (应到7人，实到6人) split into new columns.
 
-    The cells of the `kept` columns stay as they were written. So do those of the `remarks`,
-    unless they say nothing but what the new columns hold.
+    `asked` maps a column index to the headings to extract from it. Cells of the `kept` columns stay
+    as written. So do those of the `remarks`, unless the new columns hold all that they say.
     """
     start = header.row + header.height
     rows = list(sheet.rows)
@@ -72,7 +72,7 @@ def split_clauses(
 def _question_synonyms(
     rows: Sequence[Sequence[Any]], column: int, asked: Collection[str]
 ) -> dict[str, str]:
-    """Other words for a question of the column: 提3条 where other cells say 意见3条."""
+    """Map other wordings of a count to its heading in `asked`: 提3条 where most say 意见3条."""
     texts = (row[column] for row in rows if column < len(row) and isinstance(row[column], str))
     per_cell = [{q for clause in clauses_of(text) for q, _ in clause.answers} for text in texts]
     others = {}
@@ -89,7 +89,7 @@ def _unit_of(question: str) -> str:
 
 
 def _distribute_answers(row: list[Any], column: int, places: dict[tuple[int, str], int]) -> None:
-    """Each answer into its own column; what has none stays."""
+    """Move each clause's value from `row[column]` to its new column; other clauses stay."""
     targets = {question: place for (at, question), place in places.items() if at == column}
     remainder: list[str] = []
     for clause in clauses_of(row[column]):
@@ -121,7 +121,7 @@ def _distribute_answers(row: list[Any], column: int, places: dict[tuple[int, str
 
 
 def _vague_count(text: str, asked: Iterable[str]) -> tuple[Answer, ...]:
-    """Return 来访多人 as a count (like 来访6人次), so that it raises a question."""
+    """Return (heading, text) for a vague count such as 来访多人, so the user is asked; or ()."""
     for question in asked:
         stem, asks, _ = question.partition(HOW_MANY)
         if asks and stem and text.startswith(stem) and _VAGUE_NUMBER.match(text.removeprefix(stem)):
@@ -134,6 +134,9 @@ def _yes_no_answers(answers: Iterable[Answer], targets: dict[str, int]) -> list[
 
 
 def _bare_name_answer(text: str, asked: Iterable[str]) -> tuple[Answer, ...]:
-    """The answer of a clause that is only a name: 杨爱花 where others write 杨贵生领头."""
+    """Return (leader heading, name) for a clause that is only a name, or else ().
+
+    For example 杨爱花 where other cells say 杨贵生领头.
+    """
     who = next((question for question in asked if question in LEAD_ROLES), "")
     return ((who, text),) if who and are_names(text) else ()

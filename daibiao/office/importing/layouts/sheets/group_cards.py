@@ -42,7 +42,7 @@ MIN_CARDS = 2
 
 @dataclass
 class GroupCard:
-    """One group, and the row in which its name stands."""
+    """A deputies' group written as a block: its name (in `row`), leaders and members."""
 
     row: int
     name: str
@@ -84,7 +84,7 @@ class GroupCard:
 
 
 def _without_leaders(members: str, heads: set[str]) -> str:
-    """The names but for those who lead the group: 全组代表（含组长） repeats them."""
+    """Return the member list without the leaders, whom 全组代表（含组长） repeats."""
     names = read_names(members)
     others = [name for name in names if name.text not in heads]
     if len(others) == len(names):
@@ -93,7 +93,7 @@ def _without_leaders(members: str, heads: set[str]) -> str:
 
 
 def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield the page of a headerless list of groups; nothing for other sheets."""
+    """Yield a page of groups if the sheet has headerless blocks of a group name and members."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
     is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
     is_single_card = (
@@ -136,7 +136,7 @@ def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
 
 @dataclass(frozen=True)
 class CardLines:
-    """The groups' lines, with the row numbers of their names."""
+    """Yields the parsed groups, each addressed to the sheet row that holds its name."""
 
     table: TableParser
     rows: Sequence[int]

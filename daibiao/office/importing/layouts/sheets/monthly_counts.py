@@ -37,7 +37,10 @@ class _MonthCell(NamedTuple):
 
 
 def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> ImportPage | None:
-    """Return the receptions' page; None for another table, or if their days are unclear."""
+    """Return a page of receptions, one per cell of a grid of visitor counts by home and month.
+
+    Returns None for any other sheet, or if the reception dates are unclear.
+    """
     rows = sheet.rows[:SAMPLE_ROWS]
     text = " ".join(remove_spaces(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
     title = " ".join(str(c) for row in rows[:MIN_ENTRIES] for c in row if c and len(row) > 0)

@@ -42,7 +42,11 @@ def sideways_ranges(sheet: Sheet) -> Iterator[tuple[int, int]]:
 
 
 def transpose(sheet: Sheet, start: int, end: int) -> tuple[Sheet, list[int], int]:
-    """Return those rows turned upright, their title rows, and how many titles precede the table."""
+    """Transpose rows `start` to `end` of a table that has one record per column.
+
+    Returns the new sheet, the original indexes of the title rows, and the number of titles kept
+    above the table.
+    """
     rows = [row if start <= at < end else [] for at, row in enumerate(_tidy(sheet.rows[:end]))]
     return _transpose_with_titles(replace(sheet, rows=rows))
 
@@ -52,9 +56,9 @@ def _tidy(rows: list[list[object]]) -> list[list[object]]:
 
 
 def has_row_headings(rows: Sequence[Sequence[object]]) -> bool:
-    """Whether the first column holds the headings, so that the top row is no header.
+    """Whether the first column holds the headings, so that the table is transposed.
 
-    Fewer need be known if one row is all dates and another all numbers.
+    Fewer of them need to be known headings if one row is all dates and another all numbers.
     """
     firsts = {row[0] for row in rows if row and type(row[0]) is str}
     if sum(map(is_known, firsts)) <= 1:
@@ -87,7 +91,7 @@ def _has_typed_rows(rows: Sequence[Sequence[object]]) -> bool:
 
 
 def _join_stacked_names(rows: list[list[object]]) -> list[list[object]]:
-    """Join names that stand one below another into the line of their label: 组员 and ten names."""
+    """Return the rows with names listed below a label (组员) joined into the label's row."""
     joined, label = [*rows], -1
     for at, row in enumerate(rows):
         filled = [c for c, value in enumerate(row) if value not in ("", None)]
@@ -105,7 +109,7 @@ def _join_stacked_names(rows: list[list[object]]) -> list[list[object]]:
 
 
 def _are_names(texts: list[str]) -> bool:
-    """Whether the texts are names, some of them plain ones: 鄢 and 别 are rare surnames."""
+    """Whether all texts are shaped like names (rare surnames too), and one surely is a name."""
     names = [name.text for text in texts for name in read_names(text)]  # 查  军, 陶志刚（已辞职）
     return any(map(may_be_a_name, names)) and all(map(is_name_shaped, names))
 
@@ -121,7 +125,7 @@ def _is_sideways(all_rows: list[list[object]]) -> bool:
 
 
 def _are_labels(rows: list[list[object]], column: int) -> bool:
-    """Whether labels stand there, as in a form with two in a line; 文化 may also be an answer."""
+    """Whether a column holds form labels: several known headings, since 文化 may be a value."""
     filled = [row for row in rows if cell_at(row, column) not in ("", None)]
     known = sum(is_known(row[column]) and row.count(row[column]) == 1 for row in filled)
     return known > 1 and known >= MIN_TYPED_KNOWN_SHARE * len(filled)

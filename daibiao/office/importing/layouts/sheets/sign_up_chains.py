@@ -43,7 +43,7 @@ ACTIVITIES = "G15"
 
 @dataclass
 class SignUpChain:
-    """`preamble` is the text before the first link; `links` are (row from 0, link)."""
+    """A chat sign-up list (接龙): the text before it, and (row from 0, entry) as `links`."""
 
     preamble: list[str] = field(default_factory=list)
     links: list[tuple[int, ChainEntry]] = field(default_factory=list)
@@ -60,7 +60,7 @@ class SignUpChain:
         )
 
     def as_rows(self) -> list[list[str]]:
-        """Return the links as rows under `HEADINGS`."""
+        """Return a row of name, presence and reason for each sign-up entry."""
         return [
             [link.names, _PRESENCE_LABELS.get(link.kind, link.words), link.reason]
             for _, link in self.links
@@ -68,7 +68,7 @@ class SignUpChain:
 
 
 def chain_in(sheet: Sheet) -> SignUpChain | None:
-    """The chain of a sheet that holds nothing else; None where it is something else."""
+    """Return the chat sign-up list (接龙) that makes up the sheet, or None if it is not one."""
     chain = SignUpChain()
     for at, text in _texts(sheet):
         if chain.links and (match := _CAME.match(text)):
@@ -97,7 +97,7 @@ def _texts(sheet: Sheet) -> Iterator[tuple[int, str]]:
 
 
 def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield the attendance and its activity; nothing if the sheet is no chain."""
+    """Yield pages of attendance and of the activity for a chat sign-up list (接龙), if any."""
     chain = chain_in(sheet)
     if chain is None:
         return
@@ -142,14 +142,14 @@ def _activity_page(
 
 
 def _is_unclear_leave(link: ChainEntry) -> bool:
-    """Whether more than a name and a usual reason may stand around the word for leave."""
+    """Whether a sign-up entry mentions leave but says more than a name and a usual reason."""
     is_leave = link.kind not in {ReplyKind.COMES, ReplyKind.STAYS_AWAY}
     return is_leave and (link.says_more or not link.has_name_apart)
 
 
 @dataclass
 class ChainLines:
-    """The lines of a chain, with the row numbers of their links."""
+    """Yields a sign-up list's records, addressed to their sheet rows; asks about unclear leave."""
 
     table: TableParser
     chain: SignUpChain

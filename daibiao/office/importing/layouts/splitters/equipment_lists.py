@@ -38,7 +38,7 @@ _LONGEST = max(map(len, EQUIPMENT))
 
 
 def with_furnishings(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
-    """Yield the page, then a page of the equipment that its columns list."""
+    """Yield the page and, if it is a table of homes that lists equipment, a page of that."""
     yield page
     homes = page.source
     if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, TableParser):
@@ -131,7 +131,7 @@ def _lacking(raw: Any) -> list[str]:
 
 
 def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
-    """The things that 齐全 or 缺电脑 leave of the standard; None for any other words."""
+    """Return the standard items a home has according to 齐全 or 缺电脑; None for other text."""
     text = remove_spaces(str(raw))
     if not standard or not text:
         return None

@@ -19,7 +19,7 @@ _HEADING = re.compile(
 
 
 def build_budget_page(page: ImportPage, matched: RegisterMatch) -> ImportPage | None:
-    """Return the page of budgets, or None if the table has no such column."""
+    """Return a page of yearly budgets from the column 活动经费 of a table of homes, or None."""
     homes = page.source
     if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, TableParser):
         return None

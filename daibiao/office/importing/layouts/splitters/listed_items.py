@@ -50,7 +50,7 @@ _SHARED = "product_mismatch"  # 10 people got 1000 of 100 each
 
 @dataclass(frozen=True)
 class BoardLines:
-    """The lines of a table, one for each board where a cell lists as many as the line counts."""
+    """Yields one record per wall board, splitting cells that list several boards."""
 
     table: TableParser
 
@@ -73,7 +73,10 @@ class BoardLines:
 
 
 def _boards_in(text: str, counted: Any) -> Sequence[str]:
-    """Split the text if the parts match `counted`, or all sound like boards."""
+    """Return the wall-board names in a cell, or [text] if it should not be split.
+
+    It is split if the parts number `counted` or, without a count, all look like board names.
+    """
     if len(named := _NAMED.findall(text)) > 1 and counted in (None, len(named)):
         return named
     for names in (numbered_items.split(text), [part.strip() for part in _SEPARATOR.split(text)]):
@@ -83,7 +86,10 @@ def _boards_in(text: str, counted: Any) -> Sequence[str]:
 
 
 def _split_renewal(line: ImportLine, what_changed: str, year: int) -> Iterator[ImportLine]:
-    """The board, and the one that took its place: 取下旧的《代表学习制度》，换了新的."""
+    """Yield a wall board's record, and its replacement if `what_changed` names and dates it.
+
+    For example 取下旧的《代表学习制度》，换了新的.
+    """
     named, written = set(_NAMED.findall(what_changed)), dates.read_text(what_changed).days
     day = to_date_or_month(written[0], written[0].year or year) if written else None
     if named:
@@ -98,7 +104,7 @@ def _split_renewal(line: ImportLine, what_changed: str, year: int) -> Iterator[I
 
 
 def split_boards(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """The page of a table of boards with a line for each."""
+    """Return the page with one record per wall board, where a cell lists several."""
     table = page.source
     if (
         match.kind.slug != BOARDS
@@ -159,7 +165,7 @@ def _item_rows(line: ImportLine, table: TableParser, column: int) -> Iterator[li
 
 @dataclass(frozen=True)
 class PayeeLines:
-    """The lines of a table, one for each name that a sum can be shared out among."""
+    """Yields one payment per payee, for rows whose amount can be divided among several names."""
 
     table: TableParser
 
@@ -216,9 +222,9 @@ def _unpaid_name(line: ImportLine) -> str:
 
 
 def _share(line: ImportLine) -> dict[str, Any] | None:
-    """What each got: 100元 a day for two days, or their part of a sum for them all.
+    """Return each payee's {"amount": …} if the row's amount is the total for all of them.
 
-    None where the sum cannot be shared out evenly.
+    Returns {} if the row is already per person, and None if its amount cannot be shared out evenly.
     """
     people = len(line.values["deputy"])
     paid, rate, days = (line.values.get(name) for name in ("amount", "rate", "days"))

@@ -24,10 +24,11 @@ _EXCLUDES_SPEAKER = re.compile(r"同来|随行|陪同|另|其他|一起")
 
 @dataclass(frozen=True)
 class OpenDays:
-    """Yields one line per home and day, with its totals of visitors and opinions.
+    """Sums a visitor log into one reception record per deputies' home and day.
 
-    `heading` is that of the visitor count column, if any; `speaker` and `content` are column
-    indexes. With `shares_remark` the opinions read the column of remarks too.
+    Each has its totals of visitors and opinions. `heading` is that of the visitor count column, if
+    any; `speaker` and `content` are column indexes. With `shares_remark` the opinions read the
+    column of remarks too.
     """
 
     lines: Iterable[ImportLine]
@@ -77,7 +78,10 @@ class OpenDays:
         yield from days.values()
 
     def _leave_words_to_opinion(self, line: ImportLine) -> None:
-        """What else a visitor's row says is about that visitor, who may be a secret speaker."""
+        """Keep a visitor's unmapped cells and remark out of the reception day's record.
+
+        They belong to the opinion, whose speaker may have asked for confidentiality.
+        """
         line.stored_elsewhere = line.unmapped_cells
         if self.shares_remark:
             line.values.remove("event__remark")
@@ -105,12 +109,12 @@ class OpenDays:
 
 
 def _doubts_row(problem: LineProblem) -> bool:
-    """Whether it asks if the row counts, as of one that is struck out."""
+    """Whether a problem asks if the whole row should count, as for a struck-out row."""
     return problem.kind is ProblemSeverity.DOUBTFUL and isinstance(problem.suggestion, LineStanding)
 
 
 def _ask_about_visitors(day: ImportLine, doubted: list[tuple[int, dict[str, int]]]) -> None:
-    """Ask for the counts of a day, some of whose rows may not count; the day itself does."""
+    """Replace doubts about visitors' rows with questions on the day's totals; the day counts."""
     day.problems = [problem for problem in day.problems if not _doubts_row(problem)]
     rows = "、".join(str(row) for row, _ in doubted)
     for name, heading in (("visitors", "接待人次"), ("items", "意见条数")):

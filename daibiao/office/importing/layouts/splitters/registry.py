@@ -28,7 +28,7 @@ _ELECTED = re.compile(r"补选|递补|新当选|补\S{2,4}(?:的|名下的?)?(?:
 
 @dataclass(frozen=True)
 class SuccessorLines:
-    """The lines of those who left, each with who came after."""
+    """Yields deputies' departures, each merged with the by-election (补选) row for its seat."""
 
     table: TableParser
 
@@ -52,7 +52,10 @@ class SuccessorLines:
         return _join_cells(self.table.sheet.rows[line.row - 1])
 
     def _find_predecessor(self, line: ImportLine, left: list[ImportLine]) -> ImportLine | None:
-        """The line of who had the seat, if named (补朱广宏缺额); else the first still free."""
+        """Return the departure that a by-election row fills, or None.
+
+        That is the one it names (补朱广宏缺额), or else the first without a successor.
+        """
         free = [other for other in left if "successor" not in other.values]
         words = self._row_text(line)
         named = [other for other in free if _name(other) and _name(other) in words]
@@ -60,7 +63,7 @@ class SuccessorLines:
 
 
 def join_successors(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """The page with such lines put together, where its table has them."""
+    """Return the page with by-election rows (补选) merged into the departures that they fill."""
     table = page.source
     if (
         match.kind.code != CHANGES
@@ -94,7 +97,7 @@ SPLITTERS = {
 
 
 def apply_splitters(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with one line for each record, by the rules that the plan names."""
+    """Apply the plan's rules that split a row into several records or join rows; return `page`."""
     for name, split in SPLITTERS.items():
         before = page.source
         if match.rules.allows(name) and split(page, match).source is not before:

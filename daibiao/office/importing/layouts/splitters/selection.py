@@ -14,13 +14,16 @@ _NTH = re.compile(r"\s*第?[一二三四五六七八九十\d]{1,3}次(?:会议?|
 
 
 def is_session(title: str) -> bool:
-    """Whether a title in the session register names one: 十八届四次 is enough."""
+    """Whether a title names a congress session; a bare number (十八届四次) is enough."""
     return is_congress(title) or session_number(title) is not None or bool(_NTH.fullmatch(title))
 
 
 @dataclass(frozen=True)
 class NamedLines:
-    """The lines that fill the field `name`, without problems, which the main page reports."""
+    """Yields the records that have a value in field `name`, with their problems cleared.
+
+    The table's main page already reports those.
+    """
 
     lines: Iterable[ImportLine]
     name: str

@@ -17,7 +17,10 @@ REMARK_FIELDS = ("remark", "event__remark")
 
 @dataclass(frozen=True)
 class WithoutCopies:
-    """The lines of `own`, whose remarks leave out the columns of `other` where it `has_row`."""
+    """Yields one register's records without remark text that another stores from that row.
+
+    `own` and `other` are their column mappings; `has_row` tests whether the other takes a row.
+    """
 
     lines: Iterable[ImportLine]
     own: RegisterMatch
@@ -41,9 +44,9 @@ class WithoutCopies:
 
 @dataclass(frozen=True)
 class WithoutHouseholdDetails:
-    """The opinions raised at visits, whose remarks keep only the columns of an opinion.
+    """Yields opinions raised at household visits, without household details in the remark.
 
-    The other cells stay with the visit, where fewer people may read them.
+    Those cells stay with the visit, where fewer people may read them.
     """
 
     opinions: Iterable[ImportLine]
@@ -61,7 +64,10 @@ class WithoutHouseholdDetails:
 
 @dataclass(frozen=True)
 class WithoutSecretMatters:
-    """The visits, without the problem where its opinion is secret: a visit names the household."""
+    """Yields household visits, removing the problem text if its opinion may be confidential.
+
+    A visit names the household, so it would reveal the speaker.
+    """
 
     visits: Iterable[ImportLine]
     opinions: Iterable[ImportLine]

@@ -29,7 +29,7 @@ MIN_KNOWN_SHARE = 0.8
 
 
 def with_activities(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
-    """Yield the page, then a page of the activities that it implies."""
+    """Yield the page and, for a sign-in list with a type column, a page of its activities."""
     yield page
     roll = page.source
     known = {_TITLE, _DAY, "person"} <= matched.columns.keys() and not matched.matrix
@@ -58,7 +58,7 @@ def with_activities(page: ImportPage, matched: RegisterMatch) -> Iterator[Import
 
 
 def _is_kind_column(roll: TableParser, heading: ColumnHeading) -> bool:
-    """Nearly every cell is a word for a kind of activity, and there are several kinds."""
+    """Whether most of a column's cells name an activity type, in at least three wordings."""
     words = [remove_spaces(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
     kinds = {word: len(match_choice_codes("ActivityKind", word)) == 1 for word in set(words)}
     enough = sum(kinds.values()) >= MIN_KINDS
@@ -68,7 +68,7 @@ def _is_kind_column(roll: TableParser, heading: ColumnHeading) -> bool:
 def _collect_activities(
     roll: TableParser, kind: ColumnHeading
 ) -> dict[tuple[str, Any], tuple[int, str, int]]:
-    """Each activity by its title and day: its first row, its kind, how many came."""
+    """Return (title, date) → (first row, type word, number present) for attended activities."""
     held: dict[tuple[str, Any], tuple[int, str, int]] = {}
     for line in roll:
         title, day = as_text(line.values.get(_TITLE)), line.values.get(_DAY)

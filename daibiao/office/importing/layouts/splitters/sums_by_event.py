@@ -31,7 +31,7 @@ _IN_BRACKETS = re.compile(r"[（(][^）)]*[）)]")
 
 @dataclass(frozen=True)
 class PaymentLines:
-    """The lines of a table, one for each sum that its columns of events hold."""
+    """Yields one payment per filled cell of a table with a column of amounts for each event."""
 
     table: TableParser
     events: list[ColumnHeading]
@@ -42,7 +42,7 @@ class PaymentLines:
             yield from self._split_line(line)
 
     def _split_line(self, line: ImportLine) -> Iterator[ImportLine]:
-        """Each sum of a line as a payment; the line itself where only its total is sure."""
+        """Yield a payment for each event column, or the row unsplit if they miss its total."""
         read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
         row = self.table.sheet.rows[line.row - 1]
         paid = [
@@ -78,7 +78,7 @@ class PaymentLines:
 
 
 def split_payments(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """The page with a line for each payment, where its columns add up to what a deputy got."""
+    """Return the page with one payment per event or month column, if they add up to the total."""
     table = page.source
     days = "paid_on" in match.columns or "amount" not in match.columns
     if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, TableParser):
@@ -125,7 +125,7 @@ def _sum(paid: list[tuple[ColumnHeading, Any]]) -> Any:
 
 
 def _has_days_by_month(table: TableParser, match: RegisterMatch) -> bool:
-    """Whether columns of months hold the paid days: 2 under 1月 and 1 under 3月 are three."""
+    """Whether the month columns add up to each row's number of paid days."""
     months = [heading for heading in match.rest if is_month(heading.text)]
     if len(months) < MIN_MONTHS or "days" not in match.columns:
         return False
@@ -135,12 +135,12 @@ def _has_days_by_month(table: TableParser, match: RegisterMatch) -> bool:
 
 
 def _rate(line: ImportLine) -> Any:
-    """What a day is paid, where the sum comes out even."""
+    """Return the amount divided by the days, or None if that is not a whole number."""
     amount, days = line.values.get("amount"), line.values.get("days")
     return amount // days if amount and days and amount % days == 0 else None
 
 
 def _occasion(text: str) -> str:
-    """The heading without its day: 七次会议 of 七次会议（2天，2月27日发）."""
+    """Return a heading without its date: 七次会议（2天，2月27日发） → 七次会议."""
     without = _IN_BRACKETS.sub(lambda match: "" if _DAY.search(match[0]) else match[0], text)
     return _DAY.sub("", without)

@@ -27,7 +27,7 @@ _HOURS = "event__hours"  # not joined: the event starts with its first part
 
 @dataclass(frozen=True)
 class TimetableLines:
-    """The lines of a table as one; a line that did not take place is left out of it."""
+    """Merges the rows of one day's timetable into a single event, skipping cancelled ones."""
 
     table: TableParser
     title: str
@@ -72,7 +72,7 @@ class TimetableLines:
         return value if before is None else before
 
     def _remark_of(self, part: ImportLine) -> Iterator[str]:
-        """Yield the part's own text for the remark, since the joined fields may be truncated."""
+        """Yield a timetable row's text for the remark, since the joined fields may be truncated."""
         texts = (str(part.values.get(name) or "") for name in (self.place, self.title))
         words = "，".join(dict.fromkeys(filter(None, (*part.unmapped_cells, *texts))))
         if words:
@@ -102,7 +102,7 @@ def join_timetable(page: ImportPage, match: RegisterMatch) -> ImportPage:
 
 
 def _join_names(names: list[str]) -> str:
-    """Join the names; if too long, the first ones and their total number."""
+    """Join names with 、; if too long, keep the first ones and add 等N处."""
     names = [*dict.fromkeys(filter(None, names))]
     text = "、".join(names)
     if len(text) <= MAX_TEXT_LENGTH:

@@ -47,7 +47,10 @@ _HEADINGS["deputy"] = "走访代表"
 def with_visits(
     page: ImportPage, match: RegisterMatch, workbook: WorkbookContext
 ) -> Iterator[ImportPage]:
-    """Yield the page, unless the derived visits replace it, and then their page."""
+    """Yield the page, then any page of household visits read from its date columns.
+
+    If the table is itself one of visits, only the second is yielded.
+    """
     table = page.source
     visits = build_visits_page(table, match, workbook) if isinstance(table, TableParser) else None
     if visits and isinstance(table, TableParser):
@@ -61,7 +64,7 @@ def with_visits(
 def build_visits_page(
     households: TableParser, matched: RegisterMatch, workbook: WorkbookContext
 ) -> ImportPage | None:
-    """Return the page of visits in such columns, or None.
+    """Return a page with one visit per date in a household list's columns (1月, 走访), or None.
 
     A visit table without its own date column qualifies too.
     """

@@ -80,7 +80,7 @@ def _has_gaps(row: Sequence[Any]) -> bool:
 
 
 def _alternates(header: TableHeader) -> bool:
-    """Label, value, label, value: the first is a heading, every second is none."""
+    """Whether a header row reads like label, value, label, value, as a form's row does."""
     known = [is_known(heading.text) for heading in header.headings]
     return known[0] and sum(known[1::2]) * 2 <= len(known[1::2])  # 产业 is a value and a heading
 
@@ -93,7 +93,7 @@ def _second(row: Sequence[Any]) -> Any:
 
 
 def find_headers(rows: Sequence[Sequence[Any]]) -> list[TableHeader]:
-    """Every header that begins a table: repeated ones belong to the table above."""
+    """Return the header of each table in the rows, skipping repeats of the one above."""
     headers: list[TableHeader] = []
     skip = -1
     for at, row in enumerate(rows):
@@ -132,7 +132,7 @@ def with_dates_above(header: TableHeader, rows: Sequence[Sequence[Any]]) -> Tabl
 
 
 def _has_groups_over(rows: Sequence[Sequence[Any]], at: int) -> bool:
-    """A line right above that heads the very columns which this one leaves without a heading."""
+    """Whether the row above `at` is the upper half of a two-row header, filling its gaps."""
     over, row = (rows[at - 1], rows[at]) if at else ((), rows[at])
     above = {c for c, value in enumerate(over) if value not in ("", None)}
     below = {c for c, value in enumerate(row) if value not in ("", None)}
@@ -145,7 +145,7 @@ def _has_groups_over(rows: Sequence[Sequence[Any]], at: int) -> bool:
 
 
 def _is_first_line(above: TableHeader, row: Sequence[Any], at: int) -> bool:
-    """Whether known words are data: 组长 and 社区 right under a header that is known as a whole."""
+    """Whether a header-like row right under a fully known header is data (组长, 社区)."""
     words = [heading.text for heading in above.headings]
     cells = [value for value in row if value not in ("", None)]
     is_below = at == above.row + above.height and PAIR_SIZE < len(words) >= len(cells)
@@ -199,7 +199,7 @@ def split_blocks(header: TableHeader, rows: Sequence[Sequence[Any]] = ()) -> lis
 def _split_income_and_expense(
     header: TableHeader, rows: Sequence[Sequence[Any]]
 ) -> list[TableHeader]:
-    """What came in beside what went out, each side with headings of its own: 收入方 and 支出方."""
+    """Return two headers if income and expense stand side by side (收入方, 支出方), else []."""
     at = header.row if any(h.parent for h in header.headings) else header.row - 1
     over = {c: str(v) for c, v in enumerate(rows[at] if 0 <= at < len(rows) else ()) if v}
     ways = [way for text in over.values() for way in _directions(text)]
@@ -226,7 +226,10 @@ def _with_captions(
 
 
 def stacked_ranges(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
-    """Return the row ranges of the parts in which the first column's labels repeat."""
+    """Return the row ranges of stacked blocks with the same first-column labels.
+
+    Without such repeats, all rows are one range.
+    """
     labels = {
         at: plain(str(row[0]))
         for at, row in enumerate(rows)
@@ -247,7 +250,7 @@ def stacked_ranges(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
 
 
 def _start_with_title(rows: Sequence[Sequence[Any]], at: int) -> int:
-    """Where a part begins, with the lines of one cell right over it: 上半年（2025年6月20日）."""
+    """Return row index `at`, moved up past the single-cell title rows directly above it."""
     while at > 0 and sum(value not in ("", None) for value in rows[at - 1]) == 1:
         at -= 1
     return at
@@ -270,7 +273,7 @@ def _directions(text: str) -> list[str]:
 
 
 def _captions_above(rows: Sequence[Sequence[Any]], below: int, columns: list[int]) -> list[str]:
-    """The words right over tables side by side, where each has one of its own."""
+    """Return the caption above each side-by-side table; all "" unless each has exactly one."""
     row = rows[below - 1] if 0 < below <= len(rows) else ()
     names = {column: str(value) for column, value in enumerate(row) if value not in ("", None)}
     return [names[column] for column in columns] if [*names] == columns else [""] * len(columns)
@@ -296,7 +299,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
 
 
 def diary_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
-    """The header of a table of two columns: days, and what was done on them (时间, 什么事)."""
+    """Return the header of a two-column diary of dates and events (时间, 什么事), or None."""
     for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) != PAIR_SIZE or not _are_words(filled) or not all(map(is_known, filled)):
@@ -309,7 +312,7 @@ def diary_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
 
 
 def list_header(rows: Sequence[Sequence[Any]]) -> TableHeader | None:
-    """The header of a list of different names, of which most headings are known: 名称, 建设情况."""
+    """Return a header with known headings above a first column of distinct names, or None."""
     for at, row in enumerate(rows[:MAX_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) < PAIR_SIZE:

@@ -70,7 +70,7 @@ class ColumnSample:
         self._fits: dict[tuple[Kind, str, bool, bool], float] = {}
 
     def fit(self, field: ImportField) -> float:
-        """The share of cells that this field could hold; 0.7 when there is nothing to see."""
+        """Return the share of cells that the field could hold, from 0 to 1; 0.7 without cells."""
         if field.name in WAGE_FIELDS and self.cells and all(map(is_payer, self.cells)):
             return 1.0  # under 工资关系 stands who pays
         if field.kind is Kind.YES_NO and self.are_opposites:
@@ -81,7 +81,7 @@ class ColumnSample:
         return self._fits[kind]
 
     def loose_fit(self, choice: ImportField) -> float:
-        """Like `fit`, but also counting ambiguous words that raise a question: 调解成功."""
+        """Return the share of cells that fit a choice, counting ambiguous words (调解成功) too."""
         asked = unsure_words(choice.choices)
         known = [c for c in self.cells if asked.get(plain_cell(str(c)), NO_CHOICE) == NO_CHOICE]
         others = ColumnSample(known).fit(choice) if known else 1.0
@@ -108,7 +108,7 @@ class ColumnSample:
 
     @cached_property
     def is_repetitive(self) -> bool:
-        """Whether a few words come again and again."""
+        """Whether there are at least 8 cells, and each value occurs four times on average."""
         return len(self.cells) >= MIN_CELLS_TO_REPEAT and len(set(self.cells)) * 4 <= len(
             self.cells
         )
@@ -136,12 +136,12 @@ class ColumnSample:
 
     @cached_property
     def looks_like_choice(self) -> bool:
-        """Whether a few words that name nobody come again and again."""
+        """Whether the column repeats a few values that are not personal names."""
         return self.is_repetitive and not self.names_people
 
     @cached_property
     def texts(self) -> ColumnSample:
-        """The cells that are words."""
+        """A sample of only the string cells."""
         return ColumnSample(cell for cell in self.cells if isinstance(cell, str))
 
 
@@ -170,13 +170,13 @@ def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "")
 
 
 def _negates_heading(value: str, heading: str) -> bool:
-    """Whether the cell says that there is none of what it is asked for: 没有选举."""
+    """Whether the cell denies its heading's subject: 没有选举 under 选举事项."""
     denied = _NONE_OF_IT.fullmatch(value.strip())
     return denied is not None and set(denied[1]) <= set(heading)
 
 
 def _is_footnote(value: str, row: Sequence[Any]) -> bool:
-    """Whether the cell is a note below the table (填表人：…), no cell of its first column."""
+    """Whether the cell is a long text alone in its row, so a note (填表人：…) and not data."""
     return len(value) > MAX_CELL_LINE_LENGTH and sum(cell not in ("", None) for cell in row) == 1
 
 
@@ -194,7 +194,10 @@ _AWAY = frozenset({"leave", "absent"})
 
 
 def _special_fit(field: ImportField, cells: Sequence[Any]) -> float | None:
-    """The share of cells that fit, for kinds that are judged by all cells; None for other kinds."""
+    """Return the share of fitting cells for fields with special tests, such as choices.
+
+    Returns None if the ordinary test for the field's type applies.
+    """
     if field.kind is Kind.CHOICE:
         return _share(cells, lambda cell: _is_chosen(field.choices, as_text(cell)))
     if accepts_words(field) and any(isinstance(cell, str) for cell in cells):
@@ -227,7 +230,7 @@ def _text_fit(cells: Sequence[Any]) -> float:
 
 
 def is_date(cell: Any) -> bool:
-    """A date, or a text or serial number that says one."""
+    """Whether the cell is a date, as a date value, a text or a serial number."""
     if isinstance(cell, dt.date):
         return True
     if isinstance(cell, str) and (len(cell) > 40 or cell.rstrip()[-1:] in "%％"):

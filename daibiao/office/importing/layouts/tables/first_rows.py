@@ -16,7 +16,7 @@ def top_of(sheet: Sheet, first: int = 0) -> list[list[str]]:
 
 
 def _display_text(value: Any) -> str:
-    """As a person sees it in the sheet: old Excel files keep 1 as 1.0."""
+    """Return a cell's text as the sheet shows it: the stored 1.0 becomes 1."""
     if value is None:
         return ""
     return as_text(value) if isinstance(value, float) else str(value).strip()

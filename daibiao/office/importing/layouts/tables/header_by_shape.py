@@ -34,7 +34,7 @@ def header_by_shape(rows: Sequence[Row]) -> TableHeader | None:
 
 
 def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
-    """Whether different words, some of them known, stand over lines that begin with 1, 2 and 3."""
+    """Whether row `at` has distinct, partly known headings over rows numbered 1, 2, 3."""
     if at >= MAX_HEADER_ROW or len(_shape(rows[at])) <= MAX_NOTE_CELLS or not _are_words(rows[at]):
         return False
     first = _shape(rows[at])[0][0]
@@ -60,7 +60,7 @@ def _header_above(rows: Sequence[Row], first: int) -> TableHeader | None:
 
 
 def _shape(row: Row) -> list[tuple[int, bool]]:
-    """Which cells are filled, and which of them with words."""
+    """Return (column, is text) for each filled cell of a row."""
     return [(at, isinstance(cell, str)) for at, cell in enumerate(row) if cell not in ("", None)]
 
 

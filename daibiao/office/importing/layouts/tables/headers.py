@@ -92,7 +92,7 @@ def is_known(value: Any) -> bool:
 
 
 def is_header(row: Row) -> bool:
-    """Whether most cells are headings, or 序号 begins a row of words only (a matrix)."""
+    """Whether a row looks like a table's header, also that of a cross table."""
     if row and isinstance(row[0], int | float):
         return False  # asked of every row: most begin with their number
     cells = _first_block([value for value in row if value not in ("", None)])
@@ -113,7 +113,7 @@ def _heads_a_table(cells: list[Any]) -> bool:
 
 
 def _first_block(cells: list[Any]) -> list[Any]:
-    """The headings of the first of several tables side by side: each begins with the same one."""
+    """Return the cells before the first heading repeats (side-by-side tables), or else all."""
     if len(cells) < 4 or cells.count(cells[0]) < 2:
         return cells
     width = cells.index(cells[0], 1)
@@ -152,7 +152,7 @@ def _is_known_row(cells: list[Any]) -> bool:
 
 
 def _heads_a_matrix(cells: list[Any]) -> bool:
-    """A known word, then homes, things, events or deputies."""
+    """Whether a row heads a cross table: a known heading, then homes, items, events or names."""
     if not is_known(cells[0]):
         return False
     hits = sum(map(is_known, cells))
@@ -164,7 +164,7 @@ def _heads_a_matrix(cells: list[Any]) -> bool:
 
 
 def _names_follow(cells: list[Any]) -> bool:
-    """Known words, then people only: the deputies over the columns of a matrix."""
+    """Whether the cells are at least five personal names and otherwise a few known headings."""
     people = [c for c in cells if isinstance(c, str) and not is_known(c) and _PERSON.match(c)]
     known_ones = sum(map(is_known, cells))
     return len(people) >= 5 and len(people) + known_ones == len(cells) and known_ones < 4
@@ -175,7 +175,7 @@ _FIGURE = re.compile(r"[0-9０-９×＊*√]")
 
 
 def _resembles_header(cells: list[Any]) -> bool:
-    """Different short words without a figure, most of which sound like headings."""
+    """Whether the cells are distinct short words without digits, most like known headings."""
     if len(cells) < 4 or not all(isinstance(cell, str) for cell in cells):
         return False
     words = [plain(cell) for cell in cells]
@@ -216,7 +216,7 @@ def is_matrix_heading(text: str) -> bool:
 
 
 def read_header(rows: Sequence[Row], at: int) -> TableHeader:
-    """The header that begins in this row, with the second line when it has one."""
+    """Return the header that starts at row `at`, with any subheading and unit rows below it."""
     first = collapse_repeats(rows[at], rows[at + 1] if at + 1 < len(rows) else ())
     top = [text_of(value) for value in first]
     width = max((i + 1 for i, text in enumerate(top) if text), default=0)
@@ -251,7 +251,7 @@ def _with_units(header: TableHeader, rows: Sequence[Row]) -> TableHeader:
 
 
 def _third_line(top: list[str], low: Row, row: Row) -> list[ColumnHeading]:
-    """What stands under the groups of the second line: 化解 over 时间 and 方式."""
+    """Return the headings of a header's third row (时间, 方式 under 化解), or [] if none."""
     above = [
         text_of(value) or over for value, over in itertools.zip_longest(low, top, fillvalue="")
     ]
@@ -283,13 +283,13 @@ def _two_lines(top: list[str], low: list[Any], width: int) -> list[ColumnHeading
 
 
 def _opens_group(top: list[str], low: list[Any], i: int) -> bool:
-    """A heading with an empty one right of it, under which something stands, spans over both."""
+    """Whether top heading `i` also spans the next column, which has only a subheading."""
     following = i + 1 < len(top) and not top[i + 1]
     return following and cell_at(low, i + 1) not in ("", None)
 
 
 def _is_second_line(top: Row, low: Row) -> bool:
-    """Does the next row belong to the header: words only under gaps, or dates of a matrix?"""
+    """Whether `low` is the header's second row: subheadings, or a cross table's dates."""
     filled = [i for i, value in enumerate(low) if value not in ("", None)]
     if filled and (are_subheadings(top, low, filled) or splits_days(top, low)):
         return True
@@ -310,7 +310,7 @@ def _is_second_line(top: Row, low: Row) -> bool:
 
 
 def _names_days(top: Row, low: Row, filled: list[int]) -> bool:
-    """Whether different words stand under days alone: what took place on each."""
+    """Whether `top` holds dates and `low` the names of the events on those dates."""
     words = [low[i] for i in filled]
     named = all(isinstance(word, str) and len(word) > MIN_PLACES for word in words)
     days = [cell_at(top, i) for i in filled]

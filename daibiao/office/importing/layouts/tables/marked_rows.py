@@ -13,9 +13,10 @@ from daibiao.office.parsing.lines import RowKind
 
 @dataclass(frozen=True, slots=True)
 class MarkedRow:
-    """`index` counts from 0. `comments` are those attached to its cells.
+    """A sheet row classified as header, data, total etc., with its strike-through and comments.
 
-    `merged` has the values of the merged cells that reach into it from above, by column.
+    `index` counts from 0. `merged` has the values of the merged cells that reach into it from
+    above, by column.
     """
 
     index: int
@@ -27,12 +28,12 @@ class MarkedRow:
 
 
 def mark_rows(sheet: Sheet, is_header: Callable[[list[Any]], bool]) -> Iterator[MarkedRow]:
-    """Yield every row from the first header on."""
+    """Yield each row from the first header on, classified as header, data, total etc."""
     return _mark(sheet, {index for index, row in enumerate(sheet.rows) if is_header(row)})
 
 
 def mark_rows_below(sheet: Sheet, header: int) -> Iterator[MarkedRow]:
-    """Yield every row from the sheet's only header on; `header` is its index.
+    """Yield each row from the sheet's only header (index `header`) on, classified.
 
     A row of placeholders such as ××村 is marked as an example. `mark_rows` does not do so, because
     a list of people may mask their names and numbers in the same way.

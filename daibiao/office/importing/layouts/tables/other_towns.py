@@ -65,7 +65,7 @@ def _by_column(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]] | None:
 
 
 def _towns_by_row(rows: Sequence[Sequence[Any]], column: int) -> Iterator[str]:
-    """The town of each row; nothing at all where the column holds anything else."""
+    """Yield each row's town, filling blanks down; nothing if the column holds other text."""
     current = ""
     cells = [cell_at(row, column) for row in rows]
     names = [_town(cell) for cell in cells]
@@ -78,7 +78,7 @@ def _towns_by_row(rows: Sequence[Sequence[Any]], column: int) -> Iterator[str]:
 
 
 def _by_sections(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]]:
-    """Like `_by_column`, for towns named in section rows."""
+    """Return the first section row that names a town, and the town of each row from there."""
     current, first, row_towns = "", len(rows), []
     for at, row in enumerate(rows):
         filled = [cell for cell in row if cell not in ("", None)]

@@ -53,14 +53,14 @@ FULL_PERCENT = 100
 
 @cache
 def state_choices() -> frozenset[str]:
-    """Return the names of the choices that describe a matter's progress."""
+    """Return the names of the choice lists for a handling status (those with "open")."""
     states = (register.column(register.state).choices for register in REGISTERS if register.state)
     return frozenset(choices.__name__ for choices in states if choices and _OPEN in choices.values)
 
 
 @lru_cache(maxsize=8192)
 def infer_outcome(choices: str, text: str) -> str | None:
-    """Return the code that a sentence implies; None if it implies none or is ambiguous."""
+    """Return the status option in `choices` that free text (水管换了) implies, or None."""
     if choices not in state_choices() or plain_cell(text) in unsure_words(choices):
         return None
     outcome = _classify(remove_spaces(text))
@@ -73,12 +73,12 @@ def is_open(code: str) -> bool:
 
 
 def is_only_a_verb(text: str) -> bool:
-    """Whether only 已 suggests completion: 已调减 could be any outcome."""
+    """Whether the text is just 已 and a verb that does not show completion: 已调减."""
     return bool(_A_VERB.fullmatch(remove_spaces(text)))
 
 
 def is_refused(choices: str, text: str, read_as: str) -> bool:
-    """Whether a sentence that was read as an answer explains why something cannot be done."""
+    """Whether text parsed as 当场答复 implies another outcome, such as "cannot be done"."""
     answered = match_choice_codes(choices, _WORDS_BY_OUTCOME["answered"][0])
     return answered == (read_as,) and infer_outcome(choices, text) not in (None, read_as)
 

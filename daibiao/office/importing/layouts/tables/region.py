@@ -15,7 +15,7 @@ MIN_CELLS = 3
 
 @dataclass(frozen=True)
 class TableRegion:
-    """A table in its sheet: the lines above it begin at ``above``, it ends before ``end``."""
+    """A table's place in its sheet: its title rows start at `above`; it ends before `end`."""
 
     sheet: Sheet
     header: TableHeader

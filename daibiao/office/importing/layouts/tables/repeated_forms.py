@@ -19,7 +19,10 @@ MIN_LINES = 3
 
 
 def find_form_labels(sheets: Sequence[Sheet]) -> dict[str, frozenset[Position]]:
-    """Return the label positions of each sheet that is a copy of the form, by sheet name."""
+    """Return, by sheet name, the label positions of sheets that are copies of one form.
+
+    The labels are the texts that all copies share.
+    """
     cells = {
         sheet.name: dict(_texts(sheet))
         for sheet in sheets
@@ -60,7 +63,7 @@ def find_stacked_form_labels(sheet: Sheet) -> frozenset[Position]:
 
 
 def _first_lines(sheet: Sheet) -> list[int]:
-    """The lines that begin as the first line of several cells does."""
+    """Return the rows that start with the sheet's first label, so begin a copy of the form."""
     lines = [
         (at, row[0])
         for at, row in enumerate(sheet.rows)
@@ -71,7 +74,10 @@ def _first_lines(sheet: Sheet) -> list[int]:
 
 
 def _has_table(printed: Collection[Position]) -> bool:
-    """Whether headings stand side by side: a form with a table in it is read part by part."""
+    """Whether three shared cells are adjacent in a row, as in a table's header.
+
+    A form with a table in it is read part by part instead.
+    """
     return any({(row, column + 1), (row, column + 2)} <= {*printed} for row, column in printed)
 
 

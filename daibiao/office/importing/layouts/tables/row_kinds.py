@@ -112,7 +112,7 @@ class RowClassifier:
         self.words = tuple(words[:2]) if len(words) > 1 else ()
 
     def is_surely_data(self, row: Sequence[Any]) -> bool:
-        """Whether a row is data for sure: a number, and words where the last line had them."""
+        """Whether a row starts with a number and has text where the last data row did; fast."""
         if not self.words or len(row) <= self.words[1] or type(row[0]) is not float:
             return False
         for at in self.words:
@@ -121,7 +121,7 @@ class RowClassifier:
         return self.hints.isdisjoint(row)
 
     def kind(self, row: Sequence[Any]) -> RowKind:
-        """What this row is, if it does not repeat the header."""
+        """Classify a row as data, total, note etc.; it must not be a repeat of the header."""
         # most are filled: what is true at once need not be compared
         filled = [value for value in row if value or (value != "" and value is not None)]
         if not filled:
@@ -149,9 +149,9 @@ class RowClassifier:
         return margin_kind(text) if len(filled) <= 4 or _SIGNATURE.match(text) else None
 
     def _total_inside(self, filled: list[Any]) -> RowKind | None:
-        """The word may stand anywhere when there are only numbers beside it: | 5 | 合计 | 40 |.
+        """Classify a row with a single word among numbers (5 | 合计 | 40) as a total, or None.
 
-        The day on which an account book adds up is no word, nor is the side of its balance.
+        Dates and a ledger's 借, 贷, 平 do not count as words. A row of averages is a note.
         """
         only = ""
         for value in filled:
@@ -248,7 +248,7 @@ def is_fill_in(text: str) -> bool:
 
 
 def is_column_numbering(row: Sequence[Any]) -> bool:
-    """A line under a header that only counts its columns: 1 2 3 4, or 甲 1 2 3."""
+    """Whether a row only numbers the columns: 1 2 3 4, or 甲 1 2 3."""
     filled = [
         remove_spaces(str(value)).removesuffix(".0") for value in row if value not in ("", None)
     ]
@@ -262,7 +262,7 @@ def is_column_numbering(row: Sequence[Any]) -> bool:
 
 
 def without_column_marks(sheet: Sheet) -> Sheet:
-    """The sheet with such lines empty: official forms have one under each header."""
+    """Return the sheet with official forms' column-numbering rows (甲 1 2 3) emptied."""
     marked = [
         at for at, row in enumerate(sheet.rows) if _begins_marks(row) and is_column_numbering(row)
     ]

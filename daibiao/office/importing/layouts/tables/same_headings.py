@@ -26,7 +26,7 @@ def headings_of(header: TableHeader) -> tuple[str, ...]:
 
 
 def collect_sibling_rows(sheets: Sequence[Sheet]) -> dict[str, dict[tuple[str, ...], Rows]]:
-    """Sheet → headings → some lines that other sheets have under the same ones."""
+    """Return sheet name → its headings → sample rows of other sheets with those headings."""
     shown = [sheet for sheet in sheets if not sheet.hidden]
     tables = []
     if len(shown) > 1:

@@ -11,7 +11,7 @@ Row = Sequence[Any]
 
 
 def collapse_repeats(top: Row, low: Row) -> Row:
-    """The upper line with headings that are repeated over their columns written once."""
+    """Return a header's top row with headings repeated over their subheadings kept only once."""
 
     def is_repeat(i: int) -> bool:
         both = isinstance(low[i], str) and isinstance(low[i - 1], str) and low[i] and low[i - 1]
@@ -21,14 +21,17 @@ def collapse_repeats(top: Row, low: Row) -> Row:
 
 
 def splits_days(top: Row, low: Row) -> bool:
-    """Whether a date heads the columns 月 and 日, of which only the first has a heading."""
+    """Whether the lower header row splits one date heading into the columns 月 and 日."""
     words = [text_of(value) for value in low]
     at = next((i for i, word in enumerate(words[:-1]) if (word, words[i + 1]) == ("月", "日")), -1)
     return at >= 0 and at < len(top) and cell_at(top, at + 1) in ("", None)
 
 
 def are_subheadings(top: Row, low: Row, filled: list[int]) -> bool:
-    """Short words that stand only under gaps, or where a heading with a gap right of it begins."""
+    """Whether the `filled` cells of `low` are subheadings of wider headings in `top`.
+
+    They are short texts under a gap, or under a heading with a gap to its right.
+    """
 
     def empty(row: Row, i: int) -> bool:
         return cell_at(row, i) in ("", None)
@@ -47,7 +50,7 @@ def same_cell(top: Row, low: Row, i: int) -> bool:
 
 
 def are_days(values: list[Any]) -> bool:
-    """A line of dates under the names of events."""
+    """Whether there are at least two values and all look like dates."""
     days = [v for v in values if isinstance(v, dt.date) or (isinstance(v, str) and _short_day(v))]
     return len(days) >= 2 and len(days) == len(values)
 

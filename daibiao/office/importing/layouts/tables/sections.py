@@ -60,7 +60,10 @@ _FIGURES = {
 
 
 def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
-    """What holds for the rows below: field → value; ``_month`` for a month."""
+    """Return the field values that a section title (二、柳沟村) gives the rows below it.
+
+    A month or a year has the key `_month` or `_year`.
+    """
     bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", remove_spaces(text)))
     bare = _CHINESE_YEAR.sub(lambda words: str(parse_numeral(words[0])), with_whole_years(bare))
     if month := dates.read_month(bare.replace("正月", "1月").replace("腊月", "12月")):
@@ -102,7 +105,10 @@ _EACH = re.compile(r"每[个家一]?(?:站所|单位|部门|所|站)?[都均各]
 
 
 def _parse_clauses(kind: RegisterSchema, text: str, year: int) -> dict[str, Any]:
-    """Days that a section sets for all its rows: 3月20日一起交办，都限6月20日前答复."""
+    """Return the step dates and numbers that a section title gives all its rows, by field.
+
+    For example 3月20日一起交办，都限6月20日前答复.
+    """
     values: dict[str, Any] = {}
     clauses = [clause for part in _BRACKETS.split(text) for clause in clauses_of(part)]
     for question, answer in [pair for clause in clauses for pair in clause.answers]:
@@ -153,7 +159,10 @@ def _place(bare: str, kind: RegisterSchema) -> dict[str, Any]:
 
 
 def parse_event(text: str) -> dict[str, Any]:
-    """An event with its day and head counts: 七次会议（2024年1月12日）：应到110人，实到102人…."""
+    """Parse a heading into an event's title, date and headcounts, by field.
+
+    For example 七次会议（2024年1月12日）：应到110人，实到102人.
+    """
     bare = remove_spaces(text)
     values: dict[str, Any] = {}
     for field, word in _FIGURES.items():
@@ -170,7 +179,7 @@ def parse_event(text: str) -> dict[str, Any]:
 
 
 def split_day(text: str) -> tuple[str, tuple[PartialDate, ...]]:
-    """The words and the days of a text such as 七次会议（1月12日）, 1月12日 七次会议."""
+    """Split a text into its words and its date: 七次会议（1月12日） → 七次会议, (1月12日,)."""
     text = with_whole_years(text.replace("元月", "1月"))
     match = _DAY.search(text)
     if not match:

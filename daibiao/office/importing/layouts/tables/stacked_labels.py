@@ -15,7 +15,10 @@ MIN_PAIRED_SHARE = 0.6
 
 
 def unstack_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
-    """Return the form with such values moved beside their labels, and new → old addresses."""
+    """Move a form's values from below their labels to beside them.
+
+    Returns the sheet, and a map from new cell addresses to old ones.
+    """
     rows = sheet.rows
     begun = (at for at, row in enumerate(rows) if at and row and row[0] in ("", None))
     found = [at - 1 for at in begun if _is_stacked_pair(rows[at - 1], rows[at])]
@@ -40,7 +43,7 @@ def unstack_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
 
 @dataclass(frozen=True)
 class OriginalAddresses:
-    """The lines of such a form, with the original address of each value."""
+    """Yields records with the addresses of moved cells mapped back through `places`."""
 
     lines: Iterable[ImportLine]
     places: dict[str, str]
@@ -55,7 +58,7 @@ class OriginalAddresses:
 
 
 def _is_stacked_pair(labels: Sequence[Any], values: Sequence[Any]) -> bool:
-    """A label of the form, labels beside it, and below each of those what was filled in."""
+    """Whether a form's row of labels has its values in the row below, except for the first."""
     named = _filled(labels)
     below = _filled(values)
     return (

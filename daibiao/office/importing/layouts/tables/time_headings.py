@@ -24,7 +24,7 @@ def text_after_period(text: str) -> str | None:
 
 
 def non_period_headings(cells: list[Any]) -> list[Any]:
-    """Return the other headings if several are periods; otherwise an empty list."""
+    """Return the cells that name no period (2025年, 3月); [] unless at least two do."""
     others = [cell for cell in cells if not _is_time(str(cell).removesuffix(".0"))]
     return others if len(cells) - len(others) > 1 else []
 

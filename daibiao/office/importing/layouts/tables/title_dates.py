@@ -44,12 +44,12 @@ _NUMBERED = re.compile(
 
 
 def with_whole_years(text: str) -> str:
-    """The text with whole years: 2024年3月 of 24年3月, 2024.3.5 of 24.3.5."""
+    """Return the text with two-digit years expanded: 24年3月 → 2024年3月."""
     return _SHORT_YEAR.sub(r"20\g<0>", text)
 
 
 def day_in(title: str, year: int) -> Any:
-    """The day that a title names: 2025年5月8日代表培训签到表; a span of months is none."""
+    """Return the date or month in a title (5月8日培训签到表); None for a range or deadline."""
     title = _BY_COMMAS.sub(r"\1.\2.\3", title.replace("元月", "1月"))
     title = _NUMBERED.sub("", with_whole_years(title))
     match = _FIRST_DATE.search(title)
@@ -61,9 +61,9 @@ def day_in(title: str, year: int) -> Any:
 
 
 def day_of_state(above: Sequence[str], year: int, cutoff: date) -> date | None:
-    """Return the day as of which the lines above a table give its values: 截至12月25日.
+    """Return the "as of" date in the lines above a table (截至12月25日), or None.
 
-    The day of filling in serves too, unless it follows the `cutoff` of the year reported on.
+    The date of filling in serves too, unless it is after `cutoff`, the end of the year reported on.
     """
     lines = [with_whole_years(remove_spaces(line)) for line in above]
     for value in _dates_after(_AS_OF, lines, year):
@@ -80,14 +80,14 @@ def _dates_after(label: re.Pattern[str], lines: Sequence[str], year: int) -> lis
 
 
 def default_month(tab: str, title: str, year: int) -> PartialDate | None:
-    """The month that holds for days without one: 12月, 去年12月, 民情记录（2023年12月）."""
+    """Return the month in a tab or title (去年12月), used for dates that lack one; or None."""
     tab = _OF_LAST_YEAR.sub(f"{year - 1}年", with_whole_years(tab))
     month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(with_whole_years(title))
     return dates.read_month(month[0]) if month else None
 
 
 def date_from_tab(tab: str, year: int) -> Any:
-    """The day that a tab is called by, or the month with which its name begins."""
+    """Return the date that is a tab's name, or the month that begins it; else None."""
     bare = with_whole_years(remove_spaces(tab))
     match = _DAY_TAB.fullmatch(bare) or _MONTH_TAB.match(bare)
     return parse_date_text(match[0], year) if match else None

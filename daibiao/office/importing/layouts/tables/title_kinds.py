@@ -50,9 +50,10 @@ _NEGATION = re.compile(r"[未没不无非]")
 
 
 def exact_choice_in(kind: RegisterSchema, text: str, assigned: Container[str]) -> dict[str, Any]:
-    """Return the one choice that the text names: 视察 on a tab, 三、邻里纠纷类.
+    """Return {field: option} if a title or tab is exactly one option (三、邻里纠纷类), else {}.
 
-    States are excluded, since 已办结 in a title may only describe a filter.
+    Fields in `assigned` are skipped. So is the status, since 已办结 in a title may only describe a
+    filter.
     """
     if (
         kind.field(IN_SESSION)
@@ -78,7 +79,7 @@ def exact_choice_in(kind: RegisterSchema, text: str, assigned: Container[str]) -
 
 
 def fuzzy_choice_in(kind: RegisterSchema, text: str) -> dict[str, Any]:
-    """Return the one choice that the text clearly resembles: 二、惠农政策宣讲."""
+    """Return {field: option} if the text clearly resembles one (二、惠农政策宣讲), else {}."""
     state = BY_CODE[kind.code].state
     answers = {
         field.name: codes[0]
@@ -101,7 +102,7 @@ def _nearness(kind: RegisterSchema, name: str, text: str) -> float:
 
 
 def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
-    """Return the yes/no fields that a section title answers: 候选项目，没有通过."""
+    """Return the values that a section title gives yes/no fields: 候选项目，没有通过."""
     questions = {
         field.name: {_ASKS.sub("", word) for word in field.words}
         for field in kind.fields
@@ -122,7 +123,7 @@ def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
 
 
 def yes_no_in_title(kind: RegisterSchema, text: str) -> dict[str, bool]:
-    """What a title says of all its projects, by field: 2025年人代会票决的民生实事项目."""
+    """Return the values that a title gives yes/no fields: 人代会票决的民生实事项目."""
     asked = {
         f.name: {_ASKS.sub("", w) for w in f.words} for f in kind.fields if f.kind is Kind.YES_NO
     }
@@ -157,9 +158,10 @@ def _fields_in(assigned: Container[str], kind: RegisterSchema) -> set[str]:
 
 
 def is_raised_in_session(text: str) -> bool | None:
-    """Whether papers were handed in at a session or between two; None where both are named.
+    """Whether a title says its suggestions were raised at a session (True) or between (False).
 
-    What a title includes (含闭会期间) is only some of its rows, and what it excludes is none.
+    Returns None if it says neither or both. What a title includes (含闭会期间) is only some of its
+    rows, and what it excludes is none.
     """
     included = " ".join(_INCLUDING.findall(text))
     if any(pattern.search(included) for pattern in (_BETWEEN, _DURING, _MEETING)):

@@ -47,7 +47,7 @@ _PERIOD = lazy_re(
 
 
 def title_kinds(rows: Sequence[Sequence[Any]], start: int, end: int) -> dict[int, RowKind]:
-    """Rows over a header: titles, fill-in lines, blanks."""
+    """Classify the rows above a header as title, fill-in line or blank, by row index."""
     kinds = {}
     for at in range(start, end):
         texts = [value for value in rows[at] if value not in ("", None)]
@@ -61,7 +61,7 @@ def title_kinds(rows: Sequence[Sequence[Any]], start: int, end: int) -> dict[int
 
 
 def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
-    """All words over a header in one line."""
+    """Return the text of the rows above a header as one string, without office names."""
     cells = (value for at in range(start, end) for value in rows[at])
     texts = (_BEFORE_A_YEAR.sub("，", str(value)) for value in cells if value not in ("", None))
     words = map(remove_spaces, texts)
@@ -71,7 +71,10 @@ def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
 def parse_title(
     kind: RegisterSchema, title: str, tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
-    """Return the values for every row; keys that begin with `_` are not fields."""
+    """Return the values that the title, tab and file name give all rows: level and home.
+
+    `_year` and `_unit` are keys too, though not fields.
+    """
     values: dict[str, Any] = {}
     tab, title = remove_spaces(tab), _ANOTHER_YEAR.sub("", title)
     if re.search(r"(?:金额)?单位[:：]?[（(]?万元", title):
@@ -113,7 +116,7 @@ def requires_level(kind: RegisterSchema) -> bool:
 
 
 def level_named(text: str) -> tuple[str, ...]:
-    """The levels of congress that the text names: 县第十八届人大代表 sit in the county's."""
+    """Return the congress levels that the text names (县第十八届人大代表 → county), or ()."""
     if re.search(r"三级|各级|两级|市县镇|镇县市", text):
         return ()
     bare = _AN_AREA.sub("", text).replace("苏木", "乡")
