@@ -12,9 +12,9 @@ MAX_ROWS = 5000  # beyond this, hashing a sheet costs more than detection, which
 
 
 class DetectionCache:
-    """Detected tables by a hash of all that detection sees: cells, year and villages.
+    """Caches the table plans detected in a sheet, by a hash of cells, year and villages.
 
-    `earlier` is the `used` of a former cache.
+    `earlier` takes the `used` list of the previous preview's cache.
     """
 
     def __init__(self, earlier: Iterable[SheetPlan] = ()) -> None:
@@ -22,7 +22,7 @@ class DetectionCache:
         self.used: list[SheetPlan] = []
 
     def detect(self, source: PreparedSheet) -> list[TablePlan]:
-        """Return what `detect` gives; the caller may change it."""
+        """Return the sheet's table plans, cached if possible; the caller may change them."""
         rows = len(source.sheet.rows) + sum(map(len, source.workbook.others.values()))
         if rows > MAX_ROWS:
             return detect(source)

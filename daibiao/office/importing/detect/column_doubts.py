@@ -41,7 +41,7 @@ _INCOME_HEADING = re.compile("(?:人均|家庭|年).{0,3}收入(?!来源)")
 
 
 def fields_for_words(kind: RegisterSchema) -> list[ImportField]:
-    """Return the fields that a word can set: a choice, or a step that is done."""
+    """Return the fields that a word such as 已答复 can set: choices, progress, step dates."""
     fields = (field for field in kind.fields if field.name != kind.day)
     return [field for field in fields if field.kind in _STATE_KINDS or field.name == _PROGRESS]
 
@@ -53,7 +53,7 @@ def fields_for_numbers(kind: RegisterSchema) -> list[ImportField]:
 def find_undecided_columns(
     table: ShapedTable, plan: TablePlan, pages: Sequence[ImportPage], lines: Sequence[ImportLine]
 ) -> Iterator[TableGuess]:
-    """Yield a question for each unread column of numbers, days or a few repeated words."""
+    """Yield a question for each unmapped column of numbers, dates or a few repeated words."""
     unread = {column.heading: column for page in pages for column in page.unread}
     kind = register_schema(plan.register or "")
     # A table with the kinds of income is asked for the consent when they are written.
@@ -76,7 +76,10 @@ def find_undecided_columns(
 
 
 def _about_income(kind: RegisterSchema, name: str, cell: str) -> TableGuess:
-    """An income is stored only with the household's consent, in a remark as in its own column."""
+    """Return the question whether the household consented to importing an income column.
+
+    An income is stored only with consent, in a remark as much as in its own field.
+    """
     uses = {LEAVE_OUT: IGNORE, CONSENTED: EXTRA}
     return TableGuess(
         GuessKind.UNDECIDED_COLUMN,
@@ -139,7 +142,11 @@ def _about_words(kind: RegisterSchema, name: str, column: UnreadColumn) -> Table
 def _about_days(
     table: ShapedTable, plan: TablePlan, name: str, heading: ColumnHeading
 ) -> TableGuess | None:
-    """A column of days may say that a step is done, if a decisive one has no column."""
+    """Return a question about an unmapped column of dates, or None.
+
+    It is asked only if a date field that affects the statistics has no column, since the dates may
+    show that this step is done.
+    """
     kind, used = register_schema(plan.register or ""), {column.use for column in plan.columns}
     free = [f for f in kind.fields if f.kind is Kind.DATE and f.name not in used]
     if {field.name for field in free}.isdisjoint(decisive_fields(kind.code)):
@@ -170,9 +177,9 @@ def _undecided(
 def find_unclear_units(
     table: ShapedTable, plan: TablePlan, lines: Sequence[ImportLine]
 ) -> Iterator[TableGuess]:
-    """Yield a question for each column of amounts that may be 10,000 times too large or small.
+    """Yield a question for each money column whose unit may be either 元 or 万元.
 
-    `lines` are the first that the plan gives.
+    `lines` are the table's first parsed records.
     """
     kind = register_schema(plan.register or "")
     for name, heading in table.columns(plan.blocks).items():
@@ -201,7 +208,10 @@ def _about_unit(
     *,
     is_scaled: bool,
 ) -> TableGuess | None:
-    """`pairs` are cells with the amounts that they are read as."""
+    """Return the question "元 or 万元?" if the amounts are implausible or displayed scaled.
+
+    `pairs` holds (cell, parsed amount). Returns None if there is no doubt.
+    """
     least, most = plausible_ranges(kind.code)[field.name]
     typical = median(abs(Decimal(str(value))) for _, value in pairs)
     cell, value = pairs[0]

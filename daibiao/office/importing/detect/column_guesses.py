@@ -53,7 +53,7 @@ _SECRECY_EFFECTS = {True: "保密", False: "公开姓名"}
 
 @dataclass(frozen=True)
 class _Column:
-    """A column that is read as `field`, with its non-empty cells and a sample of its lines."""
+    """A column mapped to `field`, with its non-empty cells and a sample of parsed records."""
 
     plan: ColumnPlan
     kind: RegisterSchema
@@ -73,7 +73,10 @@ class _Column:
 def find_column_guesses(
     source: PreparedSheet, plan: TablePlan, table: ShapedTable, lines: Sequence[ImportLine]
 ) -> Iterator[TableGuess]:
-    """Yield a guess for each such column; `lines` are the first that the plan gives."""
+    """Yield a question for each column whose field was guessed or does not fit its cells.
+
+    `lines` are the table's first parsed records.
+    """
     kind = register_schema(plan.register or "")
     doubted = [
         (column, field)
@@ -96,7 +99,11 @@ def find_column_guesses(
 
 
 def _is_titled(column: _Column, table: ShapedTable) -> bool:
-    """Whether the title completes the heading (名称 under 民生实事), or the cells name events."""
+    """Whether a column's guessed field is certain enough not to ask the user.
+
+    It is if the table's title completes the heading (名称 under 民生实事), or if the field is an
+    event's title and most cells name events.
+    """
     titles = column.cells[:MAX_TITLES] if column.field.name == "event__title" else []
     if sum(bool(types_of_title(as_text(cell))) for cell in titles) > MIN_READ_SHARE * len(titles):
         return True
@@ -115,9 +122,9 @@ def _is_essential(kind: RegisterSchema, field: ImportField) -> bool:
 
 
 def _is_unfit(column: ColumnPlan, field: ImportField, lines: Sequence[ImportLine]) -> bool:
-    """Whether the cells speak against the heading.
+    """Whether a column's cells do not fit the field that its heading names.
 
-    They do if a percentage passes 100, or if no word of a choice is known or even likely.
+    They do not if a progress exceeds 100%, or if no cell is, or resembles, an option of the choice.
     """
     if column.origin == "user" or column.confirmed or column.words:
         return False
@@ -180,7 +187,7 @@ def _guessed_column(column: _Column, address: str, workbook: WorkbookContext) ->
 
 
 def _describe_cells(column: _Column) -> str:
-    """Return the words of a choice with their effects, or else one cell as an example."""
+    """Return sample text for a question: each word with its parsed value, or one cell."""
     if column.field.kind in (Kind.PHONE, Kind.ID_NUMBER):
         return ""
     if column.field.kind not in _WORD_KINDS:
@@ -202,7 +209,7 @@ def _effect(column: _Column, word: str) -> str:
 
 
 def _find_evidence(column: _Column, workbook: WorkbookContext) -> str:
-    """Return what could have contradicted the guess and does not, or ""."""
+    """Return a sentence on why the column's guessed field is plausible, or "" if none."""
     field = column.field
     if contradicts_field(column.heading, field):
         return ""
@@ -226,7 +233,7 @@ def _find_evidence(column: _Column, workbook: WorkbookContext) -> str:
 
 
 def _heading_evidence(column: _Column) -> str:
-    """Return how the heading agrees with cells that fit the field, or ""."""
+    """Return a sentence naming the field's synonym that the heading resembles, or ""."""
     word = _SAYS_NOTHING.sub(" ", column.heading.spellings[-1])
     pairs = {word[at : at + 2] for at in range(len(word) - 1)}
     alike = sorted(known for known in column.field.words if any(pair in known for pair in pairs))
@@ -234,7 +241,10 @@ def _heading_evidence(column: _Column) -> str:
 
 
 def _date_evidence(column: _Column, year: int) -> str:
-    """A row's own day precedes the days of its steps, and lies in the year of the table."""
+    """Return a sentence on why the dates fit the guessed field, or "" if they do not.
+
+    A record's main date must precede the dates of its later steps, or else lie in the table's year.
+    """
     name, own = column.field.name, column.kind.day
     others = [f.name for f in column.kind.fields if f.kind is Kind.DATE and f.name != name]
     compared = others if name == own else [own]
@@ -265,7 +275,7 @@ def _follows_balance(lines: Sequence[ImportLine]) -> bool:
 
 
 def _names_no_kind_of_sum(column: _Column) -> bool:
-    """Return whether a heading says nothing that sets one sum apart from others: 家庭年收入."""
+    """Whether a heading is too vague to pick one of several money fields: 家庭年收入."""
     field = column.field
     rivals = [one for one in column.kind.fields if one is not field and one.kind is Kind.MONEY]
     if field.kind is not Kind.MONEY or len(rivals) < MIN_RIVAL_SUMS:

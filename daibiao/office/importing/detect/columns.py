@@ -61,7 +61,11 @@ Blocks = Literal["none", "beside", "timed"]
 
 
 def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
-    """Return the plan for a bare range; None if it holds nothing worth asking about."""
+    """Detect the register, columns and rules for a plan that only has a cell range.
+
+    Returns a plan of status "unknown" if no register fits, and None if the range holds no table
+    worth asking about.
+    """
     try:
         plan, table, kind = _detect_presets(source, plan)
     except PlanError:  # the range is no table
@@ -80,7 +84,7 @@ def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
 
 
 def complete(source: PreparedSheet, plan: TablePlan) -> TablePlan:
-    """Return the plan with all that it leaves open detected. Raises PlanError."""
+    """Return the plan with its missing parts detected and the rest kept. Raises PlanError."""
     if plan.status != "read" or not plan.has_columns or not plan.register:
         return plan
     kind = schemas_by_code()[plan.register]
@@ -95,7 +99,7 @@ def complete(source: PreparedSheet, plan: TablePlan) -> TablePlan:
 
 
 def _merge_columns(plan: TablePlan, guesses: list[ColumnPlan]) -> Iterator[ColumnPlan]:
-    """Yield the plan's own use of each column, or else the detected one if its field is free."""
+    """Yield each column as the plan maps it, or else as detected if that field is unused."""
     taken = {(c.use, g.block) for g in guesses if (c := plan.column(g.name)) and c.use not in USES}
     given = set[tuple[str, int]]()
     for guess in guesses:
@@ -129,7 +133,10 @@ def _detect_rules(source: PreparedSheet, plan: TablePlan, table: ShapedTable) ->
 def _detect_presets(
     source: PreparedSheet, plan: TablePlan
 ) -> tuple[TablePlan, ShapedTable, RegisterSchema | None]:
-    """Return the plan with its presets, the reshaped table, and the register of its splits."""
+    """Return the plan with the built-in reshapings that apply, and the reshaped table.
+
+    The third value is the register for which sentences were split into columns, or None.
+    """
     table = cut_table(source, plan)
     headings = table.place.header.headings
     chosen = {column.name for column in plan.columns if column.origin == "user"}
@@ -172,7 +179,7 @@ def _choose_register(
 def _column_plans(
     table: ShapedTable, plan: TablePlan, first: RegisterMatch, workbook: WorkbookContext
 ) -> Iterator[ColumnPlan]:
-    """Yield the use of every column; `first` is the match of the first block."""
+    """Yield a ColumnPlan for every column; `first` maps the first of any repeated blocks."""
     parts, rows = table.parts(plan.blocks), table.place.body
     matches = [first, *(match_as(first.kind, p.headings, rows) for p in parts[1:])]
     for match in matches:
@@ -211,7 +218,7 @@ def _other_use(match: RegisterMatch, heading: ColumnHeading) -> str:
 
 
 def find_full_text(match: RegisterMatch) -> None:
-    """Of two columns that could be the title (建议标题, 建议内容), the second is the full text."""
+    """Map a leftover title-like column (建议内容 beside 建议标题) to the full-text field."""
     title, content = match.kind.field("title"), match.kind.field("content")
     if title is not None and content is not None and content in match.open:
         for heading in match.rest:
@@ -221,7 +228,11 @@ def find_full_text(match: RegisterMatch) -> None:
 
 
 def _free_misread_choices(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
-    """Free a choice whose heading names a step, or has another meaning that its words fit."""
+    """Unassign columns wrongly mapped to a choice field.
+
+    Their heading asks about a handling step (是否答复), or has a second meaning and no cell names
+    an option.
+    """
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
         if field is None or field.kind is not Kind.CHOICE:
@@ -244,7 +255,7 @@ def _free_misread_choices(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -
 def _tells_of_a_step(
     match: RegisterMatch, field: ImportField, heading: ColumnHeading, rows: Sequence[Sequence[Any]]
 ) -> bool:
-    """Whether a heading describes a step, and each of its words is known to name no choice."""
+    """Whether the heading describes an unmapped step and no cell states an option of `field`."""
     if not any(describes_step(heading, step) for step in match.open):
         return False
     cells = (
@@ -254,7 +265,10 @@ def _tells_of_a_step(
 
 
 def _find_secrecy(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
-    """Take a column for the wish for secrecy if, and only if, its heading or words speak of it."""
+    """Map a column to the confidentiality field only if its heading or cells mention secrecy.
+
+    A column that was mapped to it without such words is unassigned.
+    """
     field = match.kind.field(SECRET)
     if field is None:
         return
@@ -271,7 +285,10 @@ def _find_secrecy(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
 
 
 def _group_participants(table: ShapedTable, plan: TablePlan, match: RegisterMatch) -> bool:
-    """Add a step if each event has one row per deputy and no head count; return whether so."""
+    """Add a row-grouping step to the plan if events have a row per deputy and no headcount.
+
+    Returns whether the step was added.
+    """
     register, names = BY_CODE[match.kind.code], table.columns(plan.blocks)
     keys = [c.name for c in plan.columns if c.use in (register.day, register.title)]
     people = [c for c in plan.columns if c.name.endswith(("代表", "姓名", "参加人员"))]

@@ -22,7 +22,10 @@ Rows = Sequence[Sequence[Any]]
 def continue_table(
     source: PreparedSheet, before: PreparedSheet, earlier: TablePlan
 ) -> TablePlan | None:
-    """Return a plan that reads the sheet with the columns of `earlier`; None if they differ."""
+    """Return a plan that reads a headerless sheet as a continuation of table `earlier`.
+
+    Returns None if the columns differ.
+    """
     is_plain = earlier.layout == "table" and earlier.blocks == "none" and not earlier.steps
     if earlier.status != "read" or not is_plain or {*(earlier.presets or ())} - _KEEP_COLUMNS:
         return None

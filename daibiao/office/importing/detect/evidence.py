@@ -62,7 +62,7 @@ _WORDS = re.compile(r"[一-鿿]{2,}")
 
 
 class TableSupport(IntEnum):
-    """How far a table speaks for itself."""
+    """How strongly a table's own content shows that it belongs to the People's Congress."""
 
     AGAINST = 0  # only a user can vouch for it
     OTHER_SUBJECT = 1  # its title says more than the register's name
@@ -86,7 +86,7 @@ class DeputyNames:
 def weigh_evidence(
     source: PreparedSheet, plan: TablePlan, pages: Sequence[ImportPage], roster: DeputyNames
 ) -> TableEvidence:
-    """Return what the table itself says about whose it is, and why that is not enough."""
+    """Return how well a table shows that it is the congress's, and any reason for doubt."""
     if plan.confirmed or not plan.register or not any(page.register for page in pages):
         return TableEvidence(TableSupport.OWN)
     lines = [line for page in pages for line in islice(page.lines, SAMPLE_LINES)]
@@ -138,7 +138,10 @@ def _ownership(
 
 
 def _other_subject(title: str, source: PreparedSheet, code: str, roster: DeputyNames) -> str:
-    """Return what a title puts before the register, besides places and times: 安全生产."""
+    """Return an unrelated subject before the register's name in a title (安全生产), or "".
+
+    Places, times and deputies' names do not count.
+    """
     if delegates := _OTHER_DELEGATES.search(title):
         return delegates[0]
     text = _BRACKETED.sub(" ", title)

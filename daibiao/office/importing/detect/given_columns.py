@@ -15,7 +15,7 @@ from daibiao.office.importing.plan.old_names import REMOVED_PRESETS
 
 
 def complete_given(original: Sheet, source: PreparedSheet, plan: TablePlan) -> TablePlan:
-    """Return the plan completed. Raises PlanError if a user's column is not in the table."""
+    """Return a user's plan with the rest detected. Raises PlanError for an unknown column."""
     completed = complete(source, plan)
     if not REMOVED_PRESETS.isdisjoint(plan.presets or ()):
         return completed  # the columns that it made are gone, through no fault of the plan
@@ -41,7 +41,11 @@ def _lost_columns(given: TablePlan, completed: TablePlan) -> list[ColumnPlan]:
 def _rename(
     original: Sheet, source: PreparedSheet, plan: TablePlan, column: ColumnPlan
 ) -> ColumnPlan:
-    """Return the column with its name and words as the legends have rewritten them."""
+    """Return a user's column under the name and cell words that it has after preparation.
+
+    The user may name it by its letter or original heading, and expanding the sheet's legends may
+    have changed both heading and cells.
+    """
     place = cut_table(source, replace(plan, steps=[])).place
     header = original.rows[plan.first_row - 1 :][: plan.header_size]
     for name, heading in name_columns([*place.header.headings, *unheaded_columns(place)]).items():

@@ -37,7 +37,10 @@ _OPINION_FIELDS = ("speaker", "content")
 def find_guesses(
     source: PreparedSheet, plan: TablePlan, table: ShapedTable, pages: Sequence[ImportPage]
 ) -> Iterator[TableGuess]:
-    """Yield the guesses of a table that is read; `table` and `pages` are what its plan gives."""
+    """Yield the assumptions in a table's plan, as questions for the user to confirm.
+
+    `table` and `pages` are the results of following the plan.
+    """
     kind = register_schema(plan.register or "")
     if plan.continues:
         yield _continuation(source, plan)
@@ -64,7 +67,7 @@ def _continuation(source: PreparedSheet, plan: TablePlan) -> TableGuess:
 
 
 def _related_guesses(plan: TablePlan, kind: RegisterSchema) -> Iterator[TableGuess]:
-    """Yield a guess for each second register whose records rest on guessed columns."""
+    """Yield a question for each second register that the table fills from guessed columns."""
     stated = {(column.name, column.use) for column in plan.columns if not column.is_guessed}
     for feed in plan.feeds:
         other = register_schema(feed.register)
@@ -107,7 +110,10 @@ def _raised_problems(plan: TablePlan, feed: RelatedPlan) -> TableGuess:
 def _day_guess(
     source: PreparedSheet, plan: TablePlan, kind: RegisterSchema, lines: list[ImportLine]
 ) -> Iterator[TableGuess]:
-    """Ask for the rows' day if several stand above the header, or the rows contradict the one."""
+    """Yield a question about the date that all rows take from above the header, if in doubt.
+
+    It is in doubt if several dates stand there, or if a row was handled before that date.
+    """
     field, year = kind.field(kind.day), source.workbook.year
     rules, values = plan.rules or (), {line.values.get(kind.day) for line in lines}
     is_from_title = f"title:{kind.day}" in rules and f"sections:{kind.day}" not in rules
@@ -148,7 +154,10 @@ def _day_guess(
 def _held_guess(
     source: PreparedSheet, plan: TablePlan, table: ShapedTable, kind: RegisterSchema
 ) -> Iterator[TableGuess]:
-    """Ask whether the events of a plan took place, unless a column tells what happened."""
+    """Yield the question whether events were held, if the title says 计划, 安排 or the like.
+
+    Nothing is asked if a column records what happened.
+    """
     title = plan.fingerprint.title or source.tab or source.workbook.called
     named = schedule_word(title)
     if not named or not BY_CODE[kind.code].event_kind:

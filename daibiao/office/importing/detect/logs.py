@@ -32,7 +32,11 @@ def detect_log(
     rows: Sequence[Sequence[Any]],
     title: str,
 ) -> tuple[RegisterMatch, Literal["log", "visitor_log"]] | None:
-    """Return the columns of the other register and the kind of log; None if it is no log."""
+    """Detect a table that records both reception days and the opinions raised on them.
+
+    Returns the column mapping for the second register, with "visitor_log" for one row per visitor
+    or "log" if a column counts the visitors. Returns None for any other table.
+    """
     if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_only_opinions(match, title):
         return None
     is_receptions = match.kind.code == RECEPTIONS
@@ -67,7 +71,10 @@ def detect_log(
 
 
 def free_false_counts(plan: TablePlan) -> TablePlan:
-    """Return the plan of a log of visitors without counts that the rows themselves replace."""
+    """Return the plan with false visitor and opinion counts unmapped in a log of visitors.
+
+    Such a log has one row per visitor, so the counts come from its rows.
+    """
     allowed = (feed for feed in plan.feeds if f"related:{feed.register}" not in plan.disabled)
     log = next((feed for feed in allowed if feed.rows == "visitor_log"), None)
     if log is None or not plan.related:

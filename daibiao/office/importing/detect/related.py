@@ -46,7 +46,7 @@ _MIXED = frozenset(register.slug for register in REGISTERS if register.import_hi
 
 
 def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, RegisterMatch]]:
-    """Yield the plan of each related register, still without columns, and its best match."""
+    """Yield (plan without columns, column mapping) for each other register the table fills."""
     primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
     names = {heading.column: name for name, heading in builder.columns.items()}
     if log := detect_log(primary, headings, rows, builder.table.name):
@@ -74,7 +74,7 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Register
 
 
 def _with_topics(match: RegisterMatch, splits: Sequence[SentenceSplit]) -> RegisterMatch:
-    """Return the match with a column such as 说了些啥，定了些啥 as a guess for its topics."""
+    """Map a column such as 说了些啥，定了些啥 to a meeting's topics, and return the match."""
     field = next((field for field in match.open if field.name in _TOPIC_FIELDS), None)
     if field is None:
         return match
@@ -98,7 +98,10 @@ def _asks_for_topics(heading: str) -> bool:
 def _problems_raised_at_visits(
     visits: RegisterMatch, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> RegisterMatch | None:
-    """Return the opinions in a table of visits that has problems with a state of handling."""
+    """Return a mapping of a household-visit table's columns to the opinions register.
+
+    Returns None unless it has a column of problems raised and one of their handling status.
+    """
     if visits.kind.slug != "visits" or visits.matrix or "head" not in visits.columns:
         return None
     opinions = RegisterMatch(schemas_by_code()[OPINIONS])
@@ -125,7 +128,7 @@ def _problems_raised_at_visits(
 def _other_events(
     builder: PageBuilder, primary: RegisterMatch, rows: Sequence[Sequence[Any]]
 ) -> str:
-    """Return the second register of a list that mixes sessions and other events, or ""."""
+    """Return the other register's code if a list mixes sessions and activities, else ""."""
     if primary.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in primary.columns:
         return ""
     at = primary.columns[TITLE]
@@ -183,7 +186,11 @@ def embedded_registers(
     headings: Sequence[ColumnHeading],
     rows: Sequence[Sequence[Any]],
 ) -> Iterator[tuple[RegisterMatch, frozenset[str]]]:
-    """Yield the match of each register within the table, and the words that select its rows."""
+    """Yield the column mapping of each other register that some of the rows also belong to.
+
+    Examples are groups in a roster and inspections in an activity log. Each comes with the words in
+    the type column that select its rows; empty if that column does not select them.
+    """
     if outer.matrix:
         return
     if outer.kind.code == ROSTER and "group" in outer.columns:
@@ -217,7 +224,7 @@ def embedded_registers(
 
 
 def _without_guesses(match: RegisterMatch, outer: RegisterMatch) -> RegisterMatch:
-    """The match without guessed columns that the table around it reads: 出生年月."""
+    """Unassign the guessed columns that `outer` already uses (出生年月); return `match`."""
     taken = {*outer.columns.values()}
     for name in [name for name in match.guessed if match.columns.get(name) in taken]:
         match.free(name)
@@ -225,7 +232,7 @@ def _without_guesses(match: RegisterMatch, outer: RegisterMatch) -> RegisterMatc
 
 
 def _without_mandate_end(groups: RegisterMatch) -> RegisterMatch:
-    """The match without 终止日, which in a roster ends a mandate and not the whole group."""
+    """Unassign 终止日 as a group's end date, since in a roster it ends a deputy's mandate."""
     if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
         groups.free(_DISSOLVED)
     return groups
@@ -238,7 +245,7 @@ def _reads_more_columns(match: RegisterMatch, outer: RegisterMatch) -> bool:
 
 
 def _assign_kind_column(match: RegisterMatch, heading: ColumnHeading, words: set[str]) -> None:
-    """Assign the kind column to the first free choice field that knows all its words."""
+    """Map the type column to the first unmapped choice field that accepts all of `words`."""
     for field in match.open:
         if field.kind is Kind.CHOICE and all(
             match_choice_codes(field.choices, word) for word in words

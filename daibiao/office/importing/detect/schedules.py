@@ -27,7 +27,7 @@ def schedule_word(title: str) -> str:
 
 
 def assign_rota(match: RegisterMatch, title: str, rows: Sequence[Sequence[Any]]) -> None:
-    """Read 接待代表 as those on duty if the table is a schedule that tells of no visitors."""
+    """Remap 接待代表 to the deputies on duty if the table is a schedule without visitors."""
     heading, on_duty = match.headings.get("received_by"), match.kind.field("on_duty")
     if heading is None or on_duty is None or on_duty.name in match.columns:
         return

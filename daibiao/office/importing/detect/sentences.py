@@ -36,7 +36,11 @@ _WHEN = "哪天"
 def detect_splits(
     table: ShapedTable, kind: RegisterSchema | None
 ) -> tuple[list[SentenceSplit], RegisterSchema | None]:
-    """Return the splits and the register for which they were chosen; `kind`, if that is given."""
+    """Return how to split columns of sentences into several columns, and for which register.
+
+    应到7人，实到6人 gives two columns. The register is `kind`, or else detected. Returns ([], None)
+    if nothing is to be split.
+    """
     if not (splits := _candidates(table)):
         return [], None
     wide = split_sentences(table, splits)
@@ -71,9 +75,9 @@ def detect_splits(
 
 
 def _letter_columns(table: ShapedTable, kind: RegisterSchema) -> set[str]:
-    """Return the columns that are headed as a letter or a reply, such as 答复内容.
+    """Return the names of the columns that hold a whole letter or reply, such as 答复内容.
 
-    Their dates and names belong to the story that they tell, not to the steps of the record.
+    They are not split: dates and names in such prose are not the record's handling steps.
     """
     fields = (
         f for f in kind.fields if f.prose is ProseKind.LINES and not f.name.endswith("remark")
@@ -112,7 +116,7 @@ def _candidates(table: ShapedTable) -> list[SentenceSplit]:
 
 
 def _choose_remark(table: ShapedTable, splits: list[SentenceSplit], match: RegisterMatch) -> None:
-    """In a table without a remark, the column with the most text left over becomes one."""
+    """If the table has no remark, mark the split column with most leftover text as one."""
     place = split_sentences(table, splits).place
     index = {name: h.column for name, h in name_columns(table.place.header.headings).items()}
     left = [split for split in splits if index[split.column] not in match.columns.values()]
@@ -123,13 +127,16 @@ def _choose_remark(table: ShapedTable, splits: list[SentenceSplit], match: Regis
 
 
 def _lacks_outcome(match: RegisterMatch) -> bool:
-    """Whether no column says how the matters of such a table ended."""
+    """Whether the register has a result field (how a matter ended) that has no column."""
     state = BY_CODE[match.kind.code].state
     return any(field.name == state and RESULT in field.words for field in match.open)
 
 
 def _has_column_for(headings: set[str], asking: ColumnHeading, question: str) -> bool:
-    """Whether the table has a column for it; 是否候选 may be asked in other words there."""
+    """Whether the table already has a column for `question`, the heading of a clause.
+
+    A yes/no heading such as 是否候选 also matches its synonyms.
+    """
     if plain(question) in headings:
         return True
     others = headings - {plain(asking.text)} if question.startswith(WHETHER) else ()
@@ -137,7 +144,10 @@ def _has_column_for(headings: set[str], asking: ColumnHeading, question: str) ->
 
 
 def _extra_questions(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> list[str]:
-    """Return the questions that many cells answer besides that of their heading."""
+    """Return the further headings that a column's sentences give values for.
+
+    A cell 应到7人，实到6人 gives values for two. The column's own heading is left out.
+    """
     heading_text = plain(heading.text)
     questions = [
         question
@@ -153,7 +163,7 @@ def _extra_questions(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> l
 
 
 def _is_narrative(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool:
-    """Whether the heading is a question and half of the cells answer several."""
+    """Whether a heading is colloquial and half of its cells state several facts each."""
     column = heading.column
     texts = [row[column] for row in rows if column < len(row) and isinstance(row[column], str)]
     texts = [text for text in texts if text.strip()]
@@ -166,7 +176,10 @@ def _is_narrative(rows: Sequence[Sequence[Any]], heading: ColumnHeading) -> bool
 def _pick_narrative(
     rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading]
 ) -> ColumnHeading | None:
-    """Return the narrative column with most unparsed text; 张全喜领头，李改转签名 has none."""
+    """Return the column of free-form sentences with the most unparsed text, or None.
+
+    A cell such as 张全喜领头，李改转签名 is parsed completely.
+    """
     narratives = [heading for heading in headings if _is_narrative(rows, heading)]
     return max(narratives, key=lambda heading: _unparsed_length(rows, heading), default=None)
 
@@ -214,7 +227,11 @@ def _is_section_row(row: Sequence[Any], column: int) -> bool:
 
 
 def _stage_questions(asked_in_each: Sequence[Sequence[str]]) -> list[str]:
-    """The questions that a column of stages answers: 票决通过, 候选落选, 未进候选."""
+    """Return the yes/no headings (是否…) implied by cells such as 票决通过, 候选落选, 未进候选.
+
+    `asked_in_each` has each cell's headings. Empty unless most cells imply one and there are
+    several.
+    """
     yes_no_questions = [
         [q for q in questions if q.startswith(WHETHER)] for questions in asked_in_each
     ]

@@ -48,7 +48,10 @@ MIN_FILLED_SHARE = 0.75
 
 
 def detect(source: PreparedSheet) -> list[TablePlan]:
-    """Return a plan for each table, from top to bottom; at least one, which may say why not."""
+    """Return a reading plan for each table of a sheet, from top to bottom.
+
+    There is at least one; for a sheet that is not read, it gives the reason.
+    """
     sheet = source.sheet
     if reason := _holds_no_table(sheet):
         return [unread_plan(sheet, reason)]
@@ -91,7 +94,7 @@ def _holds_no_table(sheet: Sheet) -> str:
 def _other_layouts(
     source: PreparedSheet, unknown: list[TablePlan], *, has_header: bool
 ) -> list[TablePlan]:
-    """Try the rarer layouts on a sheet in which no known header starts a register."""
+    """Return plans for the rarer layouts, for a sheet whose headers matched no register."""
     sheet, rows = source.sheet, source.sheet.rows
     totals = is_summary_table(rows) or any(plan.reason == TOTALS for plan in unknown)
     plans = _fixed_layout(source, "months")

@@ -40,7 +40,10 @@ def explain_non_table(sheet: Sheet) -> str:
 
 
 def describe_unknown_sheet(sheet: Sheet, tab: str) -> ImportPage:
-    """Return the page of a sheet without a known header, trying its widest row as one."""
+    """Return an empty page that says why a sheet without a known header is not read.
+
+    It names the nearest registers, found by trying the widest row as the header.
+    """
     if why := explain_non_table(sheet):
         return ImportPage(sheet.name, None, why)
     rows = sheet.rows[:MAX_HEADER_ROW]
@@ -54,7 +57,7 @@ def describe_unknown_sheet(sheet: Sheet, tab: str) -> ImportPage:
 
 
 def unread_page(place: TableRegion, choice: RegisterChoice) -> ImportPage:
-    """Return the page of a table that fits no register, or two."""
+    """Return an empty page that says why a table is not read: unknown, ambiguous or totals."""
     names = [kind.name for kind in choice.nearest[:2]]
     adds_up = choice.match or is_summary_table(place.sheet.rows[place.above : place.end])
     return ImportPage(

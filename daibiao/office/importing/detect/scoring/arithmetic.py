@@ -19,7 +19,10 @@ _TOTAL = re.compile(r"[合累小总]\s*计\s*$")  # such a row repeats sums and 
 
 
 def assign_by_arithmetic(match: RegisterMatch, rows: Sequence[Row]) -> None:
-    """Assign to free fields the columns whose numbers add up in nearly every row."""
+    """Map unknown numeric columns to the missing part or total of a sum that they satisfy.
+
+    Also swaps income and expense if the running balance requires it.
+    """
     _fix_income_and_expense(match, rows)
     free = [h for h in match.unknown_headings if not is_auxiliary_heading(h.spellings[-1])]
     numbers = [h for h in free if _is_numeric_column(rows, h)][:MAX_COLUMNS]
@@ -66,7 +69,7 @@ def _is_running_balance(rows: Sequence[Row], income: int, expense: int, balance:
 def _assign_by_sum(
     match: RegisterMatch, numbers: list[ColumnHeading], rows: Sequence[Row], rule: Sum
 ) -> None:
-    """Assign the one part, or the total, that has no column yet."""
+    """Map the one missing part or total of a sum rule to the column that makes it add up."""
     names = (rule.total, *rule.parts)
     missing = [name for name in names if name not in match.columns]
     field = match.kind.field(missing[0]) if len(missing) == 1 else None

@@ -17,7 +17,7 @@ MIN_GOOD_FIT = 0.9
 def assign_months(
     match: RegisterMatch, cells: dict[int, ColumnSample], unknown: Sequence[ColumnHeading]
 ) -> None:
-    """Assign the sole free month field the sole unknown column of months."""
+    """Map an unknown column of months to an unmapped month field, if there is one of each."""
     wanted = [field for field in match.open if field.kind is Kind.MONTH]
     months = [h for h in unknown if h in match.rest and _holds_months(cells[h.column])]
     if len(wanted) == len(months) == 1:

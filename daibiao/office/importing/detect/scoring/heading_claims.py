@@ -47,10 +47,10 @@ _ATTENDED = re.compile(r"到[场会]|出席|参[加与会]")
 
 @dataclass(frozen=True, slots=True)
 class _Claim:
-    """A field's bid for a column; `rank` orders the bids within one table.
+    """A candidate pairing of a column with a field; `rank` orders a table's candidates.
 
-    `known` means that the heading is one of the field's words, so that it holds whatever the cells
-    contain.
+    `known` means that the heading is one of the field's synonyms, so the pairing is valid whatever
+    the cells contain.
     """
 
     weight: float
@@ -60,7 +60,7 @@ class _Claim:
     rank: float
 
     def order(self) -> tuple[bool, float, int]:
-        """Return the sort key; 处理结果 precedes 是否化解, which holds less."""
+        """Return the sort key, best first; 处理结果 precedes the less informative 是否化解."""
         is_yes_no = self.field.kind is Kind.CHOICE and self.heading.text.startswith("是否")
         # 应发金额 beside 实发金额 is not what was paid
         word, field_heading = self.heading.spellings[-1], self.field.heading
@@ -74,7 +74,7 @@ class _Claim:
 def match_headings(
     kind: RegisterSchema, headings: Sequence[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> RegisterMatch:
-    """Return the match of a table's headings against one register."""
+    """Map a table's columns to one register's fields by heading; return the scored mapping."""
     claims = [claim for heading in headings for claim in _claims(kind, heading, cells)]
     match = RegisterMatch(kind)
     taken: set[int] = set()
@@ -98,7 +98,10 @@ def match_headings(
 
 
 def _yields_to_exact(claim: _Claim, claims: Sequence[_Claim]) -> bool:
-    """Whether the heading only lengthens another that is the field's own word: 建议办理单位."""
+    """Whether a pairing loses to a column with the field's exact heading.
+
+    It does if its heading only adds a prefix to that one: 建议办理单位 loses to 办理单位.
+    """
     word, field = claim.heading.spellings[-1], claim.field
     if word in field.words:
         return False
@@ -107,7 +110,7 @@ def _yields_to_exact(claim: _Claim, claims: Sequence[_Claim]) -> bool:
 
 
 def is_opposite_date(word: str, field: ImportField) -> bool:
-    """Whether a heading asks for an end where the field knows none: 终止日期 is no 任职日期."""
+    """Whether a heading names an end date but the field is none: 终止日期 is not 任职日期."""
     return (
         field.kind is Kind.DATE
         and bool(_mentions_ending(word))
@@ -116,7 +119,7 @@ def is_opposite_date(word: str, field: ImportField) -> bool:
 
 
 def unassign_contradicting_columns(match: RegisterMatch) -> None:
-    """Unassign the columns that their cells gave to a field against their heading's qualifier."""
+    """Unassign columns whose heading contradicts their field: 完成投资 is not 计划投资."""
     for name, heading in [*match.headings.items()]:
         field = match.kind.field(name)
         if field and _is_misqualified(match.kind, heading, field):
@@ -124,13 +127,16 @@ def unassign_contradicting_columns(match: RegisterMatch) -> None:
 
 
 def _is_misqualified(kind: RegisterSchema, heading: ColumnHeading, field: ImportField) -> bool:
-    """A row cannot do without its day or a required value: such a column is asked about."""
+    """Whether a heading's qualifier (计划, 完成) contradicts an optional field.
+
+    Always False for a required field or the row's date: there the user is asked instead.
+    """
     is_needed = field.required or field.name == kind.day
     return not is_needed and contradicts_field(heading, field)
 
 
 def unassign_tick_columns(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
-    """Unassign ticked options from text fields: 书面协议 beside 口头协议."""
+    """Unassign check-mark columns whose headings are options of one choice: 书面协议, 口头协议."""
     _unassign_first_option(match, cells)
     ticked = [
         (name, heading)
@@ -154,7 +160,10 @@ def unassign_tick_columns(match: RegisterMatch, cells: dict[int, ColumnSample]) 
 
 
 def _unassign_first_option(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
-    """Take the first of several ticked columns from its choice: 满意 beside 基本满意."""
+    """Unassign a choice field whose column is one of several check-mark columns for it.
+
+    For example 满意 beside 基本满意.
+    """
     tick_columns = [h for h in match.rest if _are_ticks(cells[h.column].cells)]
     if not tick_columns:
         return
@@ -175,7 +184,10 @@ def _are_ticks(cells: Sequence[object]) -> bool:
 
 
 def prefer_filled_date_column(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
-    """Give the day to the column that is always filled: 活动日期, not 签到时间 of who came."""
+    """Move the row's date field to a date column without blanks: 活动日期, not 签到时间.
+
+    It is unassigned if its column holds hours, or holds no dates while another column does.
+    """
     day = match.kind.field(match.kind.day)
     current = match.headings.get(match.kind.day)
     if day is None or current is None:
@@ -205,7 +217,7 @@ def prefer_filled_date_column(match: RegisterMatch, cells: dict[int, ColumnSampl
 def _claims(
     kind: RegisterSchema, heading: ColumnHeading, cells: dict[int, ColumnSample]
 ) -> list[_Claim]:
-    """Return the bids of the register's fields for a heading."""
+    """Return the candidate pairings of one column with the register's fields."""
     claims = []
     sample, candidates = cells[heading.column], _candidate_fields(kind.code, heading.spellings)
     chosen = max((weight for f, weight, _ in candidates if f.kind is Kind.CHOICE), default=0.0)
@@ -238,7 +250,7 @@ def _claims(
 def _is_false_friend(
     heading: ColumnHeading, field: ImportField, weight: float, min_fit: float
 ) -> bool:
-    """Whether a heading like a field's words asks for something else all the same."""
+    """Whether a heading resembles a field's name but means something else: 涉及人数, not money."""
     word = heading.spellings[-1]
     signature = field.kind is Kind.PERSON and SIGNATURE.search(word)
     if min_fit and (signature or (field.kind in _NON_STATE_KINDS and word.endswith("状态"))):

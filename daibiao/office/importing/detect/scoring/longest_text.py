@@ -18,7 +18,7 @@ _DIGITS = re.compile(r"\d+")
 
 
 def has_varied_text(sample: ColumnSample) -> bool:
-    """Whether the words differ from line to line: 第7页 and 第11页 do not."""
+    """Whether a column's Chinese text varies between rows, ignoring digits (第7页, 第11页)."""
     texts = {_DIGITS.sub("", str(cell)) for cell in sample.cells}
     same = len(sample.cells) >= MIN_CELLS and len(texts) * MIN_REPEATS <= len(sample.cells)
     return sample.has_chinese and not same
@@ -45,7 +45,11 @@ def wordiest(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]
 
 
 def subject_candidates(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]:
-    """Return the column with the longest text, or else the well-filled ones: 打印装订, 误餐."""
+    """Return the columns that could hold a row's subject.
+
+    That is the one with clearly the longest text, or else all well-filled text columns, however
+    short their cells (打印装订, 误餐).
+    """
     most = max((len(cells[h.column].cells) for h in headings), default=0)
     headings = [h for h in headings if len(cells[h.column].cells) * MIN_REPEATS > most]
     longest = wordiest([h for h in headings if has_varied_text(cells[h.column])], cells)

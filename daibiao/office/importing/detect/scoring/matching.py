@@ -166,7 +166,7 @@ def _has_few_distinct_values(sample: ColumnSample) -> bool:
 def choose(
     headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]], title: str = ""
 ) -> RegisterChoice:
-    """The register that explains the table best, and those that come near."""
+    """Return the register and column mapping that fit a table best, and the runners-up."""
     if (visited := _match_monthly_visits(headings, rows, title)) is not None:
         return RegisterChoice(visited)
     cells = _samples(headings, rows)
@@ -207,7 +207,10 @@ def choose(
 def _match_mixed_log(
     best: RegisterMatch | None, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> RegisterMatch | None:
-    """Return the match of activities if a third of the rows name other events than `best` has."""
+    """Return the table mapped as an activity log if its rows mix event types, else None.
+
+    At least a third of the rows must name events outside the register of `best`.
+    """
     register = BY_CODE[best.kind.code] if best else None
     is_plan = bool(register and register.slug == "plan-items")
     if register and (register.code == ACTIVITIES_CODE or not (register.event_kind or is_plan)):
@@ -231,7 +234,10 @@ def _match_mixed_log(
 def _infer_presidium(
     ranked: Sequence[RegisterMatch], name: str, cells: dict[int, ColumnSample]
 ) -> str:
-    """Return 主席团 if only their frequency separates the meetings from sessions, else ""."""
+    """Return the hint 主席团 if the table's meetings are too frequent for sessions, else "".
+
+    Applies only if the two best registers are easily confused and the title names none.
+    """
     first, second = (match.kind.slug for match in ranked[:2])
     is_either = (
         second == BY_SLUG[first].import_hints.similar_register
@@ -245,7 +251,10 @@ def _infer_presidium(
 
 
 def _infer_homes(first: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
-    """Return a title of the register of homes if it leads and each row names another home."""
+    """Return the hint 代表之家登记 if homes score best and each row names a different one.
+
+    Otherwise return "".
+    """
     is_first = first.kind.slug == "homes" and "name" in first.columns
     names = [*map(str, cells[first.columns["name"]].cells)] if is_first else []
     return HOMES if names and len({*filter(_HOME.search, names)}) == len(names) else ""
@@ -272,7 +281,7 @@ def _match_by_title(
 def _is_headcount_table(
     best: RegisterMatch, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> bool:
-    """Whether rows give each event's numbers, and `best` finds no marks or no events' names."""
+    """Whether rows give events' headcounts while `best` lacks its presence or title column."""
     register = BY_CODE[best.kind.code]
     needed = "presence" if register.is_roll else "event__title" if register.event_kind else ""
     lacks = needed and needed not in best.columns and not best.matrix
@@ -344,7 +353,7 @@ def _drop_item_level_matches(
 
 
 def _frequent_word(word: str, cells: dict[int, ColumnSample]) -> str:
-    """The word, if most cells of a column have it: 主席团第3次会议, 关于修路的议案."""
+    """Return `word` if most cells of any column contain it (主席团第3次会议), else ""."""
     for column in cells.values():
         if sum(word in str(cell) for cell in column.cells) * 2 > len(column.cells):
             return word
@@ -360,7 +369,7 @@ def _samples(
 def match_as(
     kind: RegisterSchema, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> RegisterMatch:
-    """The columns of a table whose register is known."""
+    """Return the mapping of a table's columns to the fields of the given register."""
     cells = _samples(headings, rows)
     match = match_headings(kind, headings, cells)
     _refine_match(match, cells, rows)
@@ -370,7 +379,7 @@ def match_as(
 def _refine_match(
     result: RegisterMatch, cells: dict[int, ColumnSample], rows: Sequence[Sequence[Any]]
 ) -> None:
-    """Run the slower checks on the cells; only shortlisted registers are worth it."""
+    """Adjust a column mapping and its score by the cells; slow, so only for the shortlist."""
     assign_by_arithmetic(result, rows)
     unassign_tick_columns(result, cells)
     prefer_filled_date_column(result, cells)

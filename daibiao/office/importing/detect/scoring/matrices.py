@@ -27,7 +27,10 @@ _A_HOME = re.compile(r"(?:之家|联络站|家站|工作站|活动室|^.{1,5}(?:
 
 
 def detect_matrix(match: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
-    """Return "matrix" and update the match if its free columns are entries; otherwise ""."""
+    """Detect a cross table, whose unmapped headings are events, deputies, items or homes.
+
+    Returns "matrix" and updates the match if it is one; otherwise returns "".
+    """
     entries = [
         h
         for h in match.rest
@@ -65,7 +68,7 @@ def detect_matrix(match: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
 
 
 def _unassign_board_columns(match: RegisterMatch, crossed: str) -> list[ColumnHeading]:
-    """Unassign and return the board columns that were guessed to be date fields."""
+    """Unassign and return columns named after wall boards (制度) but guessed as date fields."""
     days = {field.name for field in match.kind.fields if field.kind is Kind.DATE}
     guessed = [name for name in match.guessed if name in days] if crossed in days else []
     return [match.free(name) for name in guessed if _A_BOARD.search(match.headings[name].text)]
@@ -74,7 +77,10 @@ def _unassign_board_columns(match: RegisterMatch, crossed: str) -> list[ColumnHe
 def _unassign_mark_columns(
     match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> list[ColumnHeading]:
-    """Take a column of marks from a field of text: 七次会议 over 出席 is no name of a meeting."""
+    """Unassign and return columns of attendance marks that were mapped to text fields.
+
+    七次会议 over cells of 出席 is not a column of meeting names.
+    """
     crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     if (
         crossed is None
@@ -94,7 +100,7 @@ def _unassign_mark_columns(
 def _detect_attendance_matrix(
     match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> str:
-    """Detect events across and deputies down, or the reverse."""
+    """Return "matrix" and update the match for a table of events by deputies, else ""."""
     crossed = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     answers = choice_words(crossed.choices) if crossed and crossed.choices else {}
     # 书柜 is there or not; 事假 and 病假 over ticks are no events
@@ -115,7 +121,7 @@ MIN_COLUMNS = 3
 def _detect_equipment_matrix(
     match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> str:
-    """Detect equipment across and homes down, or the reverse."""
+    """Return "matrix" and update the match for a table of equipment by homes, else ""."""
     # nothing is called 3月 or 赞成
     entries = [h for h in entries if not is_month(h.text) and h.spellings[-1] not in _VOTES]
     side = bool({"home", "item"} & (match.columns.keys() - {*match.guessed}))
@@ -162,7 +168,10 @@ def _names_homes(cells: Sequence[Any]) -> bool:
 def _detect_board_matrix(
     match: RegisterMatch, entries: list[ColumnHeading], cells: dict[int, ColumnSample]
 ) -> str:
-    """The kind of matrix whose cells are the days on which boards were put up."""
+    """Return "matrix" and update the match for a table of wall boards by homes, else "".
+
+    Its cells are the dates on which the boards were put up.
+    """
     day = match.kind.field(BY_CODE[match.kind.code].import_hints.matrix_field)
     hung = [h for h in entries if day and cells[h.column].cells and _are_days(cells[h.column], day)]
     title = BY_CODE[match.kind.code].title
@@ -209,7 +218,7 @@ def _holds_equipment_values(match: RegisterMatch, cells: ColumnSample) -> bool:
 
 
 def _are_words(match: RegisterMatch, cells: ColumnSample) -> bool:
-    """Whether no cell is a number, a tick or a state: who checked the list is no thing in it."""
+    """Whether a column holds names, or no quantity, check mark or condition of equipment."""
     things = (_holds_equipment_values(match, ColumnSample([cell])) for cell in cells.cells)
     return bool(cells.cells) and (cells.names_people or not any(things))
 

@@ -36,7 +36,7 @@ def reassign_misplaced(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _unassign_unreadable(match: RegisterMatch, cells: Cells) -> None:
-    """Take a column from a choice that reads none of its cells, and would not ask about them."""
+    """Unassign a choice field marked `ignore_if_unreadable` if none of its cells parses."""
     for column in BY_CODE[match.kind.code].columns:
         field, current = match.kind.field(column.field), match.headings.get(column.field)
         if field is None or current is None or field.kind is not Kind.CHOICE:
@@ -50,7 +50,10 @@ def _unassign_unreadable(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _unassign_equipment(match: RegisterMatch, cells: Cells) -> None:
-    """Unassign 公示栏 beside 桌椅: with cells such as 1 and 有 it is equipment too."""
+    """Unassign a text or number field whose column really lists equipment.
+
+    Beside 桌椅, a column 公示栏 with cells such as 1 and 有 is one more piece of equipment.
+    """
     if not any(heading.spellings[-1] in EQUIPMENT for heading in match.rest):
         return
     for field in [field for field in match.kind.fields if field.kind in (Kind.TEXT, Kind.NUMBER)]:
@@ -68,8 +71,10 @@ def _is_quantity_or_tick(cell: object) -> bool:
 
 
 def _reassign_ambiguous_choice(match: RegisterMatch, cells: Cells) -> None:
-    """Move an ambiguous heading to its other field if an unknown column fits the choice. 会议类别
-    may be a meeting's kind or its body: beside an unknown column of kinds it is the body.
+    """Give a choice field to an unknown column that fits it, and remap its former column.
+
+    This needs a heading with two meanings. 会议类别 may be a meeting's type or the body that met:
+    beside an unknown column of types, it is the body.
     """
     for heading in [h for h in match.unknown_headings if cells[h.column].has_enough]:
         sample = cells[heading.column]
@@ -89,8 +94,9 @@ def _reassign_ambiguous_choice(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _reassign_non_dates(match: RegisterMatch, cells: Cells) -> None:
-    """Move text columns from date fields to a choice or a unit. 反馈 with 落实了 is an outcome;
-    交办 with 水利站 and 民政所 is the unit in charge.
+    """Remap a date field's column to a choice or organisation field if it holds only text.
+
+    反馈 with 落实了 is an outcome; 交办 with 水利站 and 民政所 is the organisation in charge.
     """
     for field in [field for field in match.kind.fields if field.kind is Kind.DATE]:
         current = match.headings.get(field.name)
@@ -138,7 +144,10 @@ def _reassign_names(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _reassign_kinds(match: RegisterMatch, cells: Cells) -> None:
-    """Give a column of few words to the choice that knows them: 集中视察 under 活动 is a kind."""
+    """Remap a column of a few repeated words from a text field to the choice that has them.
+
+    集中视察 under 活动 is an activity's type.
+    """
     for name, current in list(match.headings.items()):
         field, sample = match.kind.field(name), cells[current.column]
         if field is None or field.kind is not Kind.TEXT or field.required:
@@ -166,7 +175,10 @@ def _fits_choice(texts: ColumnSample, choice: ImportField) -> bool:
 
 
 def second_units(match: RegisterMatch) -> list[ColumnHeading]:
-    """Return unknown columns that suit an already assigned unit field: 交给谁办, 具体承办."""
+    """Return unknown columns headed like an organisation field that already has a column.
+
+    For example 交给谁办 beside 具体承办.
+    """
     units = [f for f in match.kind.fields if f.kind is Kind.UNIT and f.name in match.columns]
     return [h for h in match.unknown_headings if any(h.spellings[-1] in f.words for f in units)]
 

@@ -25,10 +25,10 @@ PLACE_LENGTH_LIMIT = 17
 def assign_people(
     match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
 ) -> None:
-    """Assign the sole column of names, if more than its cells speaks for a field.
+    """Map the only unknown column of personal names to a person field, given a further clue.
 
-    Anybody has a name: 回访人 is no 附议代表. Under a line that names a group, the column holds the
-    members.
+    Names alone are not enough (回访人 is not 附议代表): the heading must point to one field. In a
+    register of groups the column holds the members.
     """
     named = [
         heading
@@ -52,7 +52,7 @@ def assign_people(
 
 
 def assign_places(match: RegisterMatch, cells: Cells, unknown: list[ColumnHeading]) -> None:
-    """Assign the sole free village or home field the sole unknown column of such places."""
+    """Map an unknown column of villages or homes to such a field, if there is one of each."""
     for kind, pattern in PLACES.items():
         wanted = [field for field in match.open if field.kind is kind]
         placed = [
@@ -63,7 +63,10 @@ def assign_places(match: RegisterMatch, cells: Cells, unknown: list[ColumnHeadin
 
 
 def _are_places(sample: ColumnSample, pattern: re.Pattern[str], kind: Kind) -> bool:
-    """Whether all cells name such a place; of homes many are called by their village alone."""
+    """Whether a column names villages, or deputies' homes (代表之家), according to `kind`.
+
+    Every cell must match `pattern`, or half for homes, since many go by their village's name.
+    """
     named = sum(bool(pattern.fullmatch(str(cell).strip())) for cell in sample.cells)
     min_share = (
         MIN_PLACE_SHARE

@@ -49,7 +49,7 @@ def assign_remaining(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _assign_slots(match: RegisterMatch, cells: Cells) -> None:
-    """Beside a column of days, 接待时间 holds the hours: 上午8:30-11:00."""
+    """Map the only leftover column of time ranges (上午8:30-11:00) to the hours field."""
     free = [f for f in match.kind.fields if f.name == "hours" and f.name not in match.columns]
     if not free or free[0].kind is not Kind.TEXT:
         return
@@ -73,7 +73,10 @@ def _names_events(cells: Sequence[Any]) -> bool:
 
 
 def assign_villages(match: RegisterMatch, rows: Rows, villages: Collection[str]) -> None:
-    """A column that holds the town's own villages, also without 村: 上滩 under 村屯."""
+    """Map the column that holds the town's village names to the village field.
+
+    Names without 村 count too: 上滩 under 村屯.
+    """
     known = {name for full in villages for name in (full, _short(full))}
 
     def holds_villages(heading: ColumnHeading) -> bool:
@@ -118,7 +121,7 @@ def _assign_by_unit(match: RegisterMatch, cells: Cells, field: ImportField) -> N
 
 
 def _assign_reply(match: RegisterMatch, cells: Cells) -> None:
-    """Beside the day and the class of a reply, sentences under 办理情况 are its words."""
+    """Map sentences under 办理情况 to the reply text, if its date and class have columns."""
     if not {"replied_on", "result_class"} <= match.columns.keys():
         return
     worded = []

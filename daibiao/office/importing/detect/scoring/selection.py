@@ -23,7 +23,10 @@ _PERSON_HEADING = re.compile(r"(?:代表|姓名)$")  # 领款代表 over names
 
 
 class RegisterChoice(NamedTuple):
-    """``match`` is None where none fits or two fit; ``nearest`` are the registers to offer."""
+    """The register chosen for a table, and the `nearest` ones to offer as alternatives.
+
+    `match` is None if no register fits, or if two tie (`even`).
+    """
 
     match: RegisterMatch | None
     nearest: tuple[RegisterSchema, ...] = ()
@@ -31,7 +34,11 @@ class RegisterChoice(NamedTuple):
 
 
 def select_register(ranked: list[RegisterMatch], title: str, cell_hint: str) -> RegisterChoice:
-    """Return the choice among `ranked`; `cell_hint` breaks ties, but only the title excludes."""
+    """Pick a table's register from the scored candidates, using the title in close calls.
+
+    `cell_hint`, a word inferred from the cells, also breaks ties, but only the title excludes a
+    register.
+    """
     excluded = (
         set()
         if _is_clear_winner(ranked)
@@ -94,7 +101,10 @@ def select_register(ranked: list[RegisterMatch], title: str, cell_hint: str) -> 
 
 
 def _prefer_roster(eligible: list[RegisterMatch]) -> list[RegisterMatch]:
-    """A list by groups that describes the deputies, and has no column of roles, is a roster."""
+    """Return the candidates without the groups register if the table is really a roster.
+
+    It is if it has several columns of deputies' details and none of group roles.
+    """
     by_slug = {match.kind.slug: match for match in eligible}
     groups, roster = by_slug.get("groups"), by_slug.get("deputies")
     if groups is None or roster is None or not _GROUP_ROLES.isdisjoint(groups.columns):
@@ -105,7 +115,10 @@ def _prefer_roster(eligible: list[RegisterMatch]) -> list[RegisterMatch]:
 
 
 def _named_and_sure(eligible: list[RegisterMatch], slugs: frozenset[str]) -> list[RegisterMatch]:
-    """Named registers that need no guess, where half of the columns of the first are guessed."""
+    """Return the complete, guess-free candidates among `slugs`, if the best one is weak.
+
+    Weak means that at least half of its columns were guessed; otherwise the list is empty.
+    """
     if len(eligible[0].guessed) * 2 < len(eligible[0].columns):
         return []
     return [
@@ -138,7 +151,7 @@ def _is_named_in_headings(matched: RegisterMatch) -> bool:
 
 
 def _is_clear_winner(ranked: list[RegisterMatch]) -> bool:
-    """Whether the first explains every column and the next is nowhere near."""
+    """Whether the best candidate maps every column without a guess and leads by far."""
     first, second = ranked[:2]
     is_complete = not (
         first.unknown_headings or first.guessed or first.contradicted or count_missing_fields(first)
@@ -192,7 +205,7 @@ def has_enough_columns(matched: RegisterMatch) -> bool:
 
 
 def is_signed_roll(matched: RegisterMatch) -> bool:
-    """Whether only signatures beside names say who came."""
+    """Whether an attendance list shows presence only by signatures beside the names."""
     of_people = BY_CODE[matched.kind.code].is_roll and "presence" not in matched.columns
     return (
         of_people and "person" in matched.columns and any(map(is_signature_heading, matched.rest))

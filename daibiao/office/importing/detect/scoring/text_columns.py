@@ -55,7 +55,7 @@ MIN_ANSWER_SHARE = 0.6
 def assign_step_dates(
     match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
 ) -> None:
-    """Assign to a free date field the unknown column whose cells name its step."""
+    """Map an unknown column to the date field of the step that its cells name: 4月3日销号."""
     days = [f for f in match.open if f.kind is Kind.DATE and not is_due(f.heading)]
     for heading in unknown:
         step = _step_word(cells[heading.column])
@@ -68,7 +68,7 @@ def assign_step_dates(
 
 
 def _step_word(sample: ColumnSample) -> str:
-    """Return the word that nearly all cells hold, some with a date, or ""."""
+    """Return the step that nearly all cells name, some with a date (4月3日销号 → 销号), or ""."""
     texts = [remove_spaces(cell) for cell in sample.cells if isinstance(cell, str)]
     texts = [text for text in texts if not _NOT_YET.match(text)] or texts
     dated = sum(bool((m := _DAY.search(text)) and dates.read_text(m[0]).days) for text in texts)
@@ -86,7 +86,7 @@ def _step_words_of(field: ImportField) -> frozenset[str]:
 
 
 def assign_submission_date(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
-    """Use an export's 提交时间 as the row's date if the only other date is a later step."""
+    """Map an export's 提交时间 to the row's date if that is unmapped or a later step (交办)."""
     day = match.kind.field(match.kind.day)
     sent = next((h for h in match.rest if _SUBMITTED.fullmatch(remove_spaces(h.text))), None)
     current = match.headings.get(match.kind.day)
@@ -120,7 +120,7 @@ def is_date_column(heading: ColumnHeading, field: ImportField, sample: ColumnSam
 def assign_remark(
     match: RegisterMatch, cells: dict[int, ColumnSample], unknown: Sequence[ColumnHeading]
 ) -> None:
-    """Assign the remark field the sole unknown column of sparse text: 届内变化."""
+    """Map the only unknown, mostly empty text column (届内变化) to the remark field."""
     field = next((f for f in match.open if f.name.endswith("remark")), None)
     if field is None or not match.headings:
         return
@@ -146,7 +146,7 @@ def _looks_like_remarks(sample: ColumnSample) -> bool:
 
 
 def _is_bare_date(text: str) -> bool:
-    """Whether it only says when: 2024-9-18去世 says more."""
+    """Whether the text is a date and nothing else, unlike 2024-9-18去世."""
     return is_date(text) and not dates.read(text).rest
 
 
@@ -154,8 +154,9 @@ def _is_bare_date(text: str) -> bool:
 
 
 def reassign_subject(match: RegisterMatch, cells: Cells) -> None:
-    """Move the title from a sparse or repetitive column to a richer unknown one. 意见要求摘要 beats
-    本人意见 holding 满意, and 摘要 beats 名目 holding 学习.
+    """Move the title field from a sparse or repetitive column to a richer unknown one.
+
+    意见要求摘要 beats 本人意见 holding 满意, and 摘要 beats 名目 holding 学习.
     """
     title = match.kind.field(BY_CODE[match.kind.code].title)
     current = match.headings.get(title.name) if title else None
@@ -189,7 +190,7 @@ def _looks_like_choice(match: RegisterMatch, sample: ColumnSample) -> bool:
 
 
 def _is_richer(sample: ColumnSample, other: ColumnSample) -> bool:
-    """Whether nearly every line has a phrase there, and more different ones than in the other."""
+    """Whether nearly every cell of `sample` is a phrase, with more variety than in `other`."""
     texts = sample.texts.cells
     if (
         len(texts)
@@ -207,7 +208,7 @@ def _is_richer(sample: ColumnSample, other: ColumnSample) -> bool:
 def assign_texts(
     match: RegisterMatch, cells: dict[int, ColumnSample], unknown: list[ColumnHeading]
 ) -> None:
-    """Assign each free text field its column, where exactly one fits."""
+    """Map each unmapped text field to the one unknown column with a similar heading, if any."""
     texts = [f for f in match.open if f.kind is Kind.TEXT and not f.name.endswith("remark")]
     text_headings = [
         h for h in unknown if h in match.rest and len(cells[h.column].texts.cells) >= MIN_CELLS
@@ -233,7 +234,11 @@ def _assign_if_unique(
 
 
 def assign_yes_no(match: RegisterMatch, cells: Cells, unknown: list[ColumnHeading]) -> None:
-    """Assign the sole yes/no column to the sole such field, or to the one its answers name."""
+    """Map an unknown yes/no column to an unmapped yes/no field, if only one pairing fits.
+
+    Either both are the only ones and their names share a character, or the cells repeat a word of
+    the field's name.
+    """
     questions = [field for field in match.open if field.kind is Kind.YES_NO]
     ticked = [h for h in unknown if _is_yes_no_column(cells[h.column])]
     if len(questions) == len(ticked) == 1 and shares_character(ticked[0], questions[0]):
@@ -263,7 +268,7 @@ def _is_yes_no_column(sample: ColumnSample) -> bool:
 
 
 def _answers_name_field(match: RegisterMatch, field: ImportField, sample: ColumnSample) -> bool:
-    """Whether the answers repeat a distinctive word of the field: 闭会, but not 建议."""
+    """Whether yes/no cells repeat a distinctive word of the field's name: 闭会, not 建议."""
     answers = [parse_yes_no(cell) for cell in sample.texts.cells if len(cell) <= MAX_ANSWER_LENGTH]
     answer_count = len(answers) - answers.count(None)
     if not {True, False} <= {*answers} or answer_count < max(

@@ -118,9 +118,9 @@ def _unrecognized_headings(match: RegisterMatch) -> list[ColumnHeading]:
 
 
 def _assign_choices(match: RegisterMatch, cells: Cells) -> None:
-    """Assign to choice fields the unknown columns whose cells hold their words.
+    """Map unknown columns to the choice fields whose options their cells hold.
 
-    If several columns do, they belong to a matrix and are left alone.
+    If several columns hold one field's options, they form a cross table and are left alone.
     """
     units = [field for field in match.open if field.kind is Kind.UNIT]
     # the column with more distinct choices goes first: 属何情况 (4) before 会别 (2)
@@ -165,7 +165,10 @@ def _assign_choices(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _count_choices(match: RegisterMatch, sample: ColumnSample) -> int:
-    """Return the most values of one free choice field that a repetitive column holds."""
+    """Return how many options of its best-fitting unmapped choice field a column holds.
+
+    Returns 0 for a column of names or without repeats.
+    """
     words = {*sample.texts.cells} if sample.repeats and not sample.names_people else ()
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
     return max(
@@ -175,7 +178,7 @@ def _count_choices(match: RegisterMatch, sample: ColumnSample) -> int:
 
 
 def _is_only_yes_no(texts: ColumnSample) -> bool:
-    """Whether the cells only say yes or no, as many choices do."""
+    """Whether every cell is a short yes or no, which would fit many choice fields."""
     return all(
         len(cell) < MIN_WORD_LENGTH and parse_yes_no(cell) is not None for cell in texts.cells
     )
@@ -212,7 +215,7 @@ def _assign_by_similarity(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _counts_others(heading: ColumnHeading, field: ImportField) -> bool:
-    """Whether the heading numbers or adds up something else: 议题序号, 合计, 缺几人."""
+    """Whether a heading counts something other than this number field: 议题序号, 合计, 缺几人."""
     word = heading.spellings[-1]
     people = word.endswith(("人", "人数", "人次")) and not field.of_people
     other_time = is_due(word) is not is_due(field.heading)  # 应来人数
@@ -224,7 +227,10 @@ def _is_serial_or_total(word: str) -> bool:
 
 
 def _assign_subject(match: RegisterMatch, cells: Cells) -> None:
-    """Assign the title field its column: 建议 in a register of 代表建议."""
+    """Map a still unmapped, required title field to the likeliest column of varied text.
+
+    A heading that is part of the register's name wins: 建议 in a register of 代表建议.
+    """
     title = next((f for f in match.open if f.name == BY_CODE[match.kind.code].title), None)
     if title is None or not title.required or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
@@ -257,9 +263,10 @@ def _looks_like_subject(heading: ColumnHeading, sample: ColumnSample) -> bool:
 
 
 def _assign_required(match: RegisterMatch, cells: Cells) -> None:
-    """Preselect for each field that a row needs the one unknown column that fits it.
+    """Map each unmapped required field, and the row's date, to the one column that fits it.
 
-    The sole free date, which a row can do without, also needs a heading akin to its own.
+    If only one date field is unmapped and it is optional, it is mapped too, but only to a similar
+    heading.
     """
     missing = match.open
     dates = [field for field in missing if field.kind is Kind.DATE]
@@ -288,15 +295,19 @@ def _assign_required(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _is_akin_date(heading: ColumnHeading, field: ImportField) -> bool:
-    """Whether both name the same step by some character: 最晚哪天改完 and 整改时限."""
+    """Whether a date heading shares a character with the field's names, 时间 and 日期 aside.
+
+    For example 最晚哪天改完 and 整改时限.
+    """
     characters = set(heading.spellings[-1]) - set("时间日期")
     return any(characters & set(word) for word in field.words)
 
 
 def _may_assign(match: RegisterMatch, heading: ColumnHeading, field: ImportField) -> bool:
-    """Whether the heading is unknown, or known to this register but with unfitting cells.
+    """Whether a column's heading allows guessing it as `field` from its cells.
 
-    A date heading keeps the meaning it has in other registers, as does 户名 where nothing else
+    It does if it is unknown, or known to this register but left unmapped because its cells did not
+    fit. A date heading keeps the meaning it has in other registers, as does 户名 where nothing else
     names the row's subject.
     """
     word = heading.spellings[-1]
@@ -328,7 +339,7 @@ def _may_assign(match: RegisterMatch, heading: ColumnHeading, field: ImportField
 
 
 def _assign_money(match: RegisterMatch, cells: Cells) -> None:
-    """Assign the sole free money field the sole unknown money column: 投入（万元）."""
+    """Map an unknown money column (投入（万元）) to a money field, if there is one of each."""
     wanted = [f for f in match.open if f.kind is Kind.MONEY and f.name != "balance"]
     sums = [
         h

@@ -20,7 +20,7 @@ MIN_FIT = 0.6
 
 
 def assign_levels(match: RegisterMatch, cells: dict[int, ColumnSample]) -> None:
-    """Read 镇人大代表 and 县人大代表 as levels, under any heading: also under 代表职务."""
+    """Map a column of 镇人大代表, 县人大代表 to the deputy's level, even if headed 代表职务."""
     level = next((field for field in match.open if field.kind is Kind.CHOICES), None)
     left = [heading for heading in match.rest if _are_seats(cells[heading.column])]
     if level is not None and len(left) == 1:
@@ -45,19 +45,19 @@ def _are_seats(sample: ColumnSample) -> bool:
 
 
 def has_exact_choice_words(match: RegisterMatch, sample: ColumnSample) -> bool:
-    """Whether every cell of a short table is an exact word of a free choice: 电话联系."""
+    """Whether every text cell is exactly an option of one unmapped choice field: 电话联系."""
     words = {plain_cell(cell) for cell in sample.texts.cells}
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
     return sample.has_enough and any(words <= choice_words(name).keys() for name in choices)
 
 
 def has_several_choices(sample: ColumnSample, field: ImportField) -> bool:
-    """Whether nearly all cells are words of the choice, and name several of its kinds."""
+    """Whether nearly all cells fit the choice field and name at least three of its options."""
     return sample.texts.fit(field) >= MIN_CERTAIN_FIT and len(_codes(sample, field)) >= MIN_CHOICES
 
 
 def _codes(sample: ColumnSample, field: ImportField) -> set[str]:
-    """The kinds that the cells of a column name."""
+    """Return the codes of the field's options that a column's cells name."""
     return {
         code for cell in {*sample.texts.cells} for code in match_choice_codes(field.choices, cell)
     }
@@ -66,10 +66,10 @@ def _codes(sample: ColumnSample, field: ImportField) -> set[str]:
 def find_misnamed_columns(
     match: RegisterMatch, cells: dict[int, ColumnSample]
 ) -> list[ColumnHeading]:
-    """Columns whose heading names a field that their cells do not fit.
+    """Return the unmapped columns whose heading names a field that their cells do not fit.
 
-    代表身份 beside 界别构成 may say of which congress somebody is a deputy, and 群众意见 beside
-    诉求内容 how satisfied people are.
+    代表身份 beside 界别构成 may hold a deputy's level, and 群众意见 beside 诉求内容 may hold
+    satisfaction ratings.
     """
 
     def is_misfit(heading: ColumnHeading, field: ImportField) -> bool:
