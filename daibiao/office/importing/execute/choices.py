@@ -73,7 +73,10 @@ def cell_text(row: Sequence[Any], column: int) -> str:
 
 
 class PlanChoices:
-    """The choices of one plan, by column index. Raises PlanError for an impossible meaning."""
+    """Applies a user's choices in a plan: skipped columns, word meanings and fixed values.
+
+    Raises PlanError for a value that its field cannot take.
+    """
 
     def __init__(self, plan: TablePlan, table: ShapedTable, year: int) -> None:
         self._table, self._plan, register = table, plan, plan.register or ""
@@ -104,7 +107,10 @@ class PlanChoices:
         return bool(self._columns or self.constants or self._by_row)
 
     def rewrite_cells(self) -> TableRegion:
-        """Return the table with words replaced, and withheld columns out of any parser's sight."""
+        """Return the table with the user's word and amount choices applied to its cells.
+
+        Ignored and remark-only columns are blanked, so that no parser reads them.
+        """
         place = self._replace_words()
         return rewrite_amounts(place, self._plan, self._table.columns(self._plan.blocks))
 
@@ -121,17 +127,23 @@ class PlanChoices:
         return replace(place, sheet=replace(place.sheet, rows=rows))
 
     def withheld_remarks(self, line: ImportLine) -> dict[str, str]:
-        """Return by heading the line's cells that go to the remark and that no parser sees."""
+        """Return the row's cells in remark-only columns, by heading; no parser sees these."""
         row = self._table.place.sheet.rows[line.row - 1]
         remarks = ((at, column) for at, column in self._columns.items() if column.use == REMARK)
         return {column.name: word for at, column in remarks if (word := cell_text(row, at))}
 
     def keep_remarks(self, line: ImportLine, _columns: dict[str, int]) -> None:
-        """Take the place of `enforce` for a row that moves to another register."""
+        """Append the row's remark-only cells to the line's unmapped cells.
+
+        Replaces `enforce` for a row that moves to another register.
+        """
         line.unmapped_cells += tuple(map("：".join, self.withheld_remarks(line).items()))
 
     def enforce(self, apart: Collection[int], line: ImportLine, columns: dict[str, int]) -> None:
-        """Overrule whatever the parsers made of the line. `apart` are other blocks' columns."""
+        """Overwrite a parsed record's values with the user's, and drop their problems.
+
+        `apart` holds the columns of the table's other repeated blocks.
+        """
         row = self._table.place.sheet.rows[line.row - 1]
         values = {
             name: value
@@ -150,5 +162,8 @@ class PlanChoices:
 
 
 def _is_withheld(column: ColumnPlan) -> bool:
-    """A serial number is ignored too, but still tells records from totals."""
+    """Whether a column is hidden from the parsers: it is ignored or remark-only.
+
+    An ignored serial number stays visible, because it tells records from totals.
+    """
     return column.use == REMARK or (column.use == IGNORE and plain(column.name) not in SEQ)

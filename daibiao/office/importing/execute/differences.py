@@ -33,7 +33,10 @@ def collect_lines(pages: Iterable[ImportPage], *, with_remarks: bool = True) -> 
 
 
 def count_differences(one: Lines, other: Lines) -> int:
-    """Count the values that differ; a line that differs only otherwise counts as one."""
+    """Count the values that differ between two readings of a table.
+
+    A record that differs only in status, facts or problems counts as one.
+    """
     cells = 0
     for key in one.keys() | other.keys():
         (values, rest), (others, other_rest) = one.get(key, ({}, [])), other.get(key, ({}, []))
@@ -43,7 +46,7 @@ def count_differences(one: Lines, other: Lines) -> int:
 
 
 def find_consulted(source: PreparedSheet, plan: TablePlan, table: ShapedTable) -> set[str]:
-    """Return the names of the columns without a field whose cells change a record all the same.
+    """Return the names of the unmapped columns whose cells still affect a record's values.
 
     Of a long table only the first rows are tried.
     """

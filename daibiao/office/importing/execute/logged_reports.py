@@ -23,9 +23,10 @@ _VOTERS = re.compile(r"选民(?:代表)?(\d+)[人名](?![次代])|(\d+)[名位]�
 def find_reports(
     rule: EventKindRule, log: RegisterMatch, rows: Mapping[int, Sequence[Any]]
 ) -> dict[int, bool]:
-    """Return, for each row of 述职 that lists names, whether it is they who reported.
+    """Return, by row number, whether the people listed at a 述职 surely gave the reports.
 
-    At a 述职评议会 some of those who came may only have listened.
+    Only an activity log's 述职 rows that list names are included. At a 述职评议会 some of those
+    present may only have listened.
     """
     people, reports = participants_heading(log), {}
     for number, row in rows.items():
@@ -44,7 +45,10 @@ def _is_list_of_names(participants: str) -> bool:
 
 @dataclass(frozen=True)
 class ReportLines:
-    """A line for each deputy of the rows in `is_sure`; where that is False, it is asked about."""
+    """Yields one report record for each deputy named in the rows that `is_sure` lists.
+
+    Where `is_sure` is False, the record asks the user whether the deputy reported.
+    """
 
     lines: Iterable[ImportLine]
     is_sure: Mapping[int, bool]

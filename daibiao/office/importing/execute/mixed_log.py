@@ -50,7 +50,7 @@ _RESULT_HEADING = re.compile("结果|情况|效果|成效|备注|说明")
 
 @dataclass(frozen=True)
 class _Checked:
-    """The lines, of which those that count have passed `check`; can be iterated more than once."""
+    """Yields `lines`, calling `check` on each confirmed one; can be iterated repeatedly."""
 
     lines: Iterable[ImportLine]
     check: Callable[[ImportLine], None]
@@ -63,7 +63,10 @@ class _Checked:
 
 
 def _ask_whether_activity(titles: dict[int, str], line: ImportLine) -> None:
-    """Ask one question for all the rows in `titles`."""
+    """Add the question "is this a deputies' activity?" to a record whose row is in `titles`.
+
+    All those rows get the same wording, so that the user is asked once.
+    """
     if line.row in titles and all(problem.code != KIND_UNKNOWN for problem in line.problems):
         listed = "”“".join(islice(titles.values(), MAX_LISTED))
         more = "等" if len(titles) > MAX_LISTED else ""
@@ -72,7 +75,10 @@ def _ask_whether_activity(titles: dict[int, str], line: ImportLine) -> None:
 
 
 def _ask_for_outcome(line: ImportLine) -> None:
-    """A log tells of work done, so a dispute without an outcome is not taken to be open."""
+    """Add a question to a dispute that has no outcome.
+
+    A log records work done, so the dispute is not assumed to be open.
+    """
     if "outcome" not in line.values and all(one.field != "outcome" for one in line.problems):
         choices = tuple(one.label for one in (Outcome.SETTLED, Outcome.OPEN, Outcome.FAILED))
         words = "没有写调解结果，请选一种。"
@@ -82,7 +88,11 @@ def _ask_for_outcome(line: ImportLine) -> None:
 def sort_by_kind(
     builder: PageBuilder, page: ImportPage, own: RegisterMatch
 ) -> Iterator[ImportPage]:
-    """Note each row's kind on `page`, and yield the pages of the rows that leave it."""
+    """Move an activity log's receptions, meetings, disputes and 述职 to their own registers.
+
+    Yields a page for each such register, removes its rows from `page`, and notes each row's event
+    type there.
+    """
     rule, rows = EventKindRule(own), builder.place.sheet.rows
     if not (rule.applies and len(builder.parts) == 1 and builder.rules.allows("event_kinds")):
         return
@@ -126,7 +136,7 @@ def sort_by_kind(
 
 
 def _match_for(slug: str, own: RegisterMatch, rows: Sequence[Sequence[Any]]) -> RegisterMatch:
-    """Return the log's columns as another register's; those that it lacks go to the remark."""
+    """Return an activity log's columns mapped to register `slug`; the rest go to the remark."""
     register = BY_SLUG[slug]
     match = RegisterMatch(register_schema(register.code), rest=[*own.rest], rules=own.rules)
     names = {"present": register.head_count_field} | _FIELDS.get(slug, {})
@@ -148,7 +158,7 @@ def _match_for(slug: str, own: RegisterMatch, rows: Sequence[Sequence[Any]]) -> 
 
 
 def _assign_outcome(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None:
-    """Read the outcomes of disputes from the first column that names one: 已调解成功 under 备注."""
+    """Map a dispute's outcome to the first column that names one: 已调解成功 under 备注."""
     outcome, remark = match.kind.field("outcome"), match.headings.get("remark")
     for heading in (*match.rest, *filter(None, [remark])):
         clauses = (one for row in rows for one in undated_clauses(word_at(row, heading.column)))

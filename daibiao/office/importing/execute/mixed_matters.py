@@ -33,7 +33,10 @@ _IS_DISPUTE = re.compile("纠纷|矛盾|争[议执吵]|调[解处]|和[好解]")
 def sort_matters(
     builder: PageBuilder, page: ImportPage, own: RegisterMatch
 ) -> Iterator[ImportPage]:
-    """Yield the page of the rows that belong to the other register, and take them off `page`."""
+    """Split a table titled as both opinions and disputes between the two registers.
+
+    Yields a page of the other register's rows, and removes them from `page`.
+    """
     slug, title = own.kind.slug, builder.table.name
     is_mixed = _NAMES_OPINIONS.search(title) and _NAMES_DISPUTES.search(title)
     if not (is_mixed and slug in {OPINIONS, DISPUTES} and builder.rules.allows(RULE)):
@@ -67,7 +70,7 @@ def sort_matters(
 
 
 def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
-    """Return the table's columns as the other register's; those that it lacks go to the remark."""
+    """Return the columns remapped between opinions and disputes; the rest go to the remark."""
     match = RegisterMatch(register_schema(BY_SLUG[slug].code), rest=[*own.rest], rules=own.rules)
     names = {name: name for name in _COMMON_FIELDS} | (
         _AS_DISPUTE if slug == DISPUTES else _AS_OPINION
@@ -88,7 +91,11 @@ def _match_for(slug: str, own: RegisterMatch) -> RegisterMatch:
 
 
 def _keep_speaker(builder: PageBuilder, line: ImportLine, columns: dict[str, int]) -> None:
-    """Keep the withheld cells. A table of disputes withholds 反映人, which an opinion must mask."""
+    """Keep a moved row's remark-only cells, but store 反映人 as the opinion's speaker.
+
+    A table of disputes sends 反映人 to the remark, whereas an opinion must be able to mask the
+    name.
+    """
     builder.choices.keep_remarks(line, columns)
     heading = BY_SLUG[OPINIONS].column("speaker").heading
     if "speaker" not in columns and (name := builder.choices.withheld_remarks(line).get(heading)):

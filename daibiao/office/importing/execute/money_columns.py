@@ -32,7 +32,10 @@ def is_bare_number(cell: Any) -> bool:
 def rewrite_amounts(
     place: TableRegion, plan: TablePlan, headings: Mapping[str, ColumnHeading]
 ) -> TableRegion:
-    """Return the table with each field's amount in its first column, and the others empty."""
+    """Return the table with the user's units applied and each money field's columns added up.
+
+    The sum goes into the field's first column, and the others are emptied.
+    """
     kind = register_schema(plan.register or "")
     parts = defaultdict[tuple[ImportField, int], list[_Part]](list)
     for name, heading in headings.items():
@@ -54,7 +57,10 @@ def rewrite_amounts(
 
 
 def _add_up(field: ImportField, parts: list[_Part], row: Sequence[Any]) -> Any:
-    """Return the cell of the sum. Cells that are no amounts stay, to be asked about."""
+    """Return a row's sum of the columns; if a cell is no amount, their joined text instead.
+
+    That text later raises a question.
+    """
     cells = [(part, cell_at(row, part.heading.column)) for part in parts]
     filled = [(part, cell) for part, cell in cells if cell not in ("", None)]
     has_one_unit = len({(part.unit, part.heading.unit) for part in parts}) == 1

@@ -29,7 +29,7 @@ _SEPARATORS = r"[、，,；;\n]+"
 
 @dataclass
 class GridRow:
-    """`origin` is the row's index in the sheet. Totals and notes are not `is_record`."""
+    """A row being reshaped, with its sheet index `origin`; totals and notes are no records."""
 
     origin: int
     cells: dict[int, Any]
@@ -122,7 +122,7 @@ def _merge_columns(grid: ReshapingGrid, columns: list[ColumnHeading], separator:
 
 
 def _text_or_ticked_heading(row: GridRow, heading: ColumnHeading) -> str:
-    """Away from its column a sign says nothing: √ becomes the heading, and × is dropped."""
+    """Return a cell's text for merging columns: √ becomes the heading, and × becomes ""."""
     text = row.text(heading.column)
     is_ticked = parse_yes_no(text) if len(text) == 1 and not text.isalnum() else None
     if is_ticked is None:
@@ -142,7 +142,7 @@ def _sum_columns(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> N
 
 
 def _split_items(text: str, separator: str) -> list[str]:
-    """Names are parted by their own reader, which keeps 许  亮 and 杨秀英（女，回族） whole."""
+    """Split a cell into items; the name parser keeps 许  亮 and 杨秀英（女，回族） whole."""
     if not separator.strip() and are_people(text):
         return [value_text(name) for name in read_names(text)]
     return [*filter(None, _split(text, separator))]
@@ -163,7 +163,10 @@ def _split_rows(grid: ReshapingGrid, columns: list[ColumnHeading], separator: st
 
 
 def _group_rows(grid: ReshapingGrid, columns: list[ColumnHeading], separator: str) -> None:
-    """Without columns, all rows are the parts of one record, and their numbers are added."""
+    """Merge the rows that agree in `columns`, joining their texts, and add a row count.
+
+    Without columns, all rows merge into one record and their numbers are added.
+    """
     groups: dict[tuple[str, ...], list[GridRow]] = {}
     for row in grid.records:
         groups.setdefault(tuple(row.text(h.column) for h in columns), []).append(row)
@@ -191,7 +194,7 @@ def _filter_rows(
 
 
 def _unpivot(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
-    """Columns under group headings give one row per group, other columns one row each."""
+    """Turn `columns` into rows: one for each column, or for each group heading over them."""
     grouped = all(h.parent for h in columns) and len({h.parent for h in columns}) > 1
     label = grid.add_column(LABEL_COLUMN, columns[0].column)
     targets: dict[str, int] = {}
@@ -216,7 +219,10 @@ def _unpivot(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
 
 
 def _pivot(grid: ReshapingGrid, columns: list[ColumnHeading], _: str) -> None:
-    """Columns pair up as label and value. A repeated label or another key starts a new record."""
+    """Turn pairs of label and value columns into one row per record, a column per label.
+
+    A repeated label, or a different value in the other columns, starts a new record.
+    """
     if len(columns) % 2:
         raise PlanError("请成对选列：左边一列是栏名，右边一列是内容。")
     chosen, targets, rows = [h.column for h in columns], dict[str, int](), list[GridRow]()

@@ -23,7 +23,10 @@ from daibiao.office.parsing.schemas import schemas_by_code
 
 
 class PageBuilder:
-    """Only the plan's rules run, unless detection passes others to try. Raises PlanError."""
+    """Parses a reshaped table into records by its plan, one ImportPage for each register.
+
+    Only the plan's row rules run, unless detection passes other `rules` to try. Raises PlanError.
+    """
 
     def __init__(
         self,
@@ -39,7 +42,10 @@ class PageBuilder:
         self.place = self.choices.rewrite_cells()
 
     def match(self, feed: RelatedPlan | None = None, block: int = 0) -> RegisterMatch:
-        """Return the columns of one block, for the table's own register or a related one."""
+        """Return the plan's column mapping for one block of repeated columns.
+
+        It is for the table's main register, or for the second register of `feed`.
+        """
         plan = feed or self.plan
         match, crossed = RegisterMatch(schemas_by_code()[plan.register or ""], rules=self.rules), []
         planned = {column.name: column for column in plan.columns}
@@ -80,7 +86,7 @@ class PageBuilder:
         return match
 
     def page(self, first: RegisterMatch, feed: RelatedPlan | None = None) -> ImportPage:
-        """Return the lines of all blocks as one page; `first` is the match of the first block."""
+        """Return the records of all column blocks as one page; `first` maps the first block."""
         place, header = self.place, self.place.header
         common, sheet = (
             self._title_values(first),
@@ -124,7 +130,7 @@ class PageBuilder:
 
 
 def _reason(found: RegisterMatch) -> str:
-    """Why it is this register, and which columns were found by their cells."""
+    """Return a sentence that names the detected register and the columns that were guessed."""
     guessed = [
         f"“{found.headings[name].text.strip()}”读作“{field.heading}”"
         for name in found.guessed

@@ -88,9 +88,10 @@ def apply_presets(
     names: Collection[str],
     protected: Collection[ColumnHeading] = (),
 ) -> tuple[Sheet, TableHeader, list[str]]:
-    """Return reshaped copies of sheet and header, and the presets that had an effect.
+    """Apply the named built-in reshapings; return sheet, header and those that had an effect.
 
-    A preset that would rename or remove a `protected` heading is left out.
+    The inputs are not changed. A reshaping that would rename or remove a `protected` heading is
+    skipped.
     """
     repeated_headers, applied = _find_repeated_headers(sheet, header, end), []
     sheet = _with_lines(

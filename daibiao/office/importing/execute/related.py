@@ -38,7 +38,7 @@ from daibiao.office.parsing.yes_or_no import SECRET
 
 
 def build_pages(builder: PageBuilder) -> list[ImportPage]:
-    """Return one page for each register that the table feeds."""
+    """Return the table's parsed records as one page for each register that they go to."""
     own, rules, name = builder.match(), builder.rules, builder.table.name
     if not builder.plan.related:
         page = apply_splitters(builder.page(own), own)
@@ -62,7 +62,7 @@ def build_pages(builder: PageBuilder) -> list[ImportPage]:
 
 
 def _sorted_out(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
-    """Return the pages of the rows whose own words name another register."""
+    """Move rows whose wording points to another register off `page`; return their new pages."""
     return [*sort_by_kind(builder, page, own), *sort_matters(builder, page, own)]
 
 
@@ -76,7 +76,10 @@ def _attendance_pages(
 
 
 def _derived_pages(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
-    """Return the page with those that its cells list. Each rule is for another register."""
+    """Return `page` and any page of visits, equipment or activities listed in its cells.
+
+    At most one of the three applies.
+    """
     generators = {
         "visits": with_visits(page, own, builder.workbook),
         "equipment": with_furnishings(page, own),
@@ -91,7 +94,7 @@ def _derived_pages(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -
 
 
 def _log_pages(builder: PageBuilder, own: RegisterMatch, feed: RelatedPlan) -> list[ImportPage]:
-    """Return the pages of a home's open days and of the opinions raised on them."""
+    """Return a reception log as two pages: the reception days and the opinions raised."""
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
     opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
@@ -143,7 +146,10 @@ def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[ImportLine],
 
 
 def _move_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> ImportPage:
-    """Rows that no related register takes stay in the table's own, so that none is lost."""
+    """Remove the rows that belong to the register of `feed` from `own`; return their page.
+
+    All other rows stay in `own`, so that none is lost.
+    """
     own.source = SelectedLines(own.source, _row_test(builder, feed), wanted=False)
     return _related_page(builder, feed)
 
@@ -165,7 +171,7 @@ def _copy_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> Impo
 def _copy_test(
     builder: PageBuilder, feed: RelatedPlan, other: RegisterMatch
 ) -> Callable[[ImportLine], bool]:
-    """Return whether the related register takes a line's row; other rows keep all their cells."""
+    """Return a test of whether a row is also copied to `feed`; other rows keep all cells."""
     if feed.rows != "named":
         return _row_test(builder, feed)
     rows = builder.place.sheet.rows

@@ -43,10 +43,11 @@ REWRITE_LABELS = {
 
 @dataclass(frozen=True)
 class PreparedSheet:
-    """A sheet ready for its tables. `tab` is empty where the name is only the file's.
+    """A sheet after user edits and legend expansion, ready for its tables to be read.
 
-    `towns_note` says which other towns were left out; `foreign`: none of the rows are ours.
-    `moved` maps new cell addresses to original ones. `records` are rows the user wants read.
+    `tab` is the sheet's name, or "" if that is only the file's. `towns_note` says which other
+    towns' rows were left out; `foreign` means that all rows are other towns'. `moved` maps new cell
+    addresses to original ones. `records` are the rows that the user marked as records.
     """
 
     sheet: Sheet
@@ -85,7 +86,10 @@ def apply_edits(sheet: Sheet, edits: Sequence[PlanEdit]) -> Sheet:
 def expand_legends(
     sheets: list[Sheet], plans: Sequence[SheetPlan], workbook: WorkbookContext
 ) -> list[Sheet]:
-    """Write out what the workbook explains itself, and note in each plan what took effect."""
+    """Return the sheets with codes, symbols and abbreviations replaced as their legends say.
+
+    Each plan records which rewrites changed its sheet.
+    """
     rewrites: dict[str, Callable[[Sequence[Sheet]], Iterable[Sheet]]] = {
         "column_marks": lambda every: map(without_column_marks, every),
         "check_boxes": lambda every: map(expand_check_boxes, every),
@@ -106,7 +110,7 @@ def expand_legends(
 def prepare_sheet(
     sheet: Sheet, plan: SheetPlan, workbook: WorkbookContext, tab: str
 ) -> PreparedSheet:
-    """Apply the rewrites that concern one sheet alone."""
+    """Return a sheet without second-language text, other towns' rows and stacked labels."""
     sheet = _choose(plan, "bilingual", sheet, keep_chinese(sheet))
     ours, note = filter_by_town(sheet, "" if "other_towns" in plan.disabled else workbook.town)
     sheet = _choose(plan, "other_towns", sheet, ours or sheet)

@@ -63,7 +63,10 @@ _SOURCES = {Basis.TITLE: "标题", Basis.ANSWER: "您的填写"}
 
 @dataclass
 class WordSummary:
-    """A word that sets a state. `is_new`: no user has confirmed or given its effect."""
+    """A status word in a column (已办结), its number of rows and the value it is read as.
+
+    `is_new` means that no user has confirmed or chosen that reading.
+    """
 
     text: str
     rows: int
@@ -73,7 +76,7 @@ class WordSummary:
 
 @dataclass
 class ColumnSummary:
-    """`use` is a field or one of the plan's other uses, and `label` says it in words."""
+    """How a column was read: `use` is a field name, or a use such as ignoring; `label` shows it."""
 
     name: str
     use: str
@@ -84,9 +87,10 @@ class ColumnSummary:
 
 @dataclass
 class FieldSummary:
-    """A decisive or missing field, or an amount: its source ("" for none), and in how many rows.
+    """Where a key field's values came from (`source`, "" for nowhere), and in how many rows.
 
-    `total` is the sum of an amount, in words.
+    Key fields affect the statistics, are required but missing, or are amounts. `total` is an
+    amount's formatted sum.
     """
 
     field: str
@@ -104,12 +108,12 @@ class FieldSummary:
 
 @dataclass
 class TableSummary:
-    """The reading of the `rows` that one table gives one register.
+    """How one table was read for one register, as shown to the user for confirmation.
 
-    `is_main`: the table's plan is of this register. `new_marks` name the headings and words that
-    are not confirmed yet; `is_new` says that the headings are among them. `facts` are
-    what a user chooses for the whole table, and `event_kinds` the row, title and kind of each
-    activity whose kind is read from its words.
+    `is_main` is False for a second register. `new_marks` are the keys of the headings and words not
+    yet confirmed; `is_new` says that the headings are among them. `facts` are values that the user
+    chooses for the whole table. `event_kinds` has the row, title and type of each activity whose
+    type was inferred from its wording.
     """
 
     register: str
@@ -126,12 +130,12 @@ class TableSummary:
 
 
 def passed_over(page: ImportPage) -> tuple[str, ...]:
-    """Return how the names of the page's signatures, totals and rates end; none is stored."""
+    """Return the headings, without spaces, of unstored columns: signatures, totals, rates."""
     return tuple("".join(column.heading.split()) for column in page.passed_over)
 
 
 def sets_state(code: str, name: str) -> bool:
-    """Whether a word under this field decides how its row counts."""
+    """Whether a word in this field (已办结, 完工) changes how its record is counted."""
     found = register_schema(code).field(name)
     if found is None:
         return False
@@ -142,7 +146,10 @@ def sets_state(code: str, name: str) -> bool:
 
 @dataclass
 class _WordColumn:
-    """Counts rows by cell, value and whether a user was asked; `cells` are by row index."""
+    """A status column with its row counts by (cell, parsed value, set by the user).
+
+    `cells` is indexed by row.
+    """
 
     index: int
     field: str
@@ -152,7 +159,10 @@ class _WordColumn:
 
 
 class PageSummariser:
-    """Collects a page's summary while its lines pass; `table` is None for the fixed layouts."""
+    """Builds a TableSummary from a page's records as they stream past.
+
+    `table` is None for the whole-sheet layouts that have no columns.
+    """
 
     def __init__(
         self, source: PreparedSheet, plan: TablePlan, table: ShapedTable | None, page: ImportPage
@@ -193,7 +203,11 @@ class PageSummariser:
                 yield column.name, _WordColumn(index, name, cells, is_crossed, counts)
 
     def add(self, line: ImportLine, asked: Container[str], waiting: Container[str]) -> None:
-        """Count a line; a user was `asked` about some fields, and those `waiting` are open."""
+        """Add a parsed record to the counts.
+
+        `asked` holds the fields that the user was asked about, and `waiting` those still
+        unanswered.
+        """
         if line.kind is not RowKind.DATA:
             return
         values, self._rows = line.values, self._rows + 1
@@ -218,7 +232,7 @@ class PageSummariser:
                 column.counts[column.cells[line.shaped_row], value, is_given] += 1
 
     def result(self, confirmed: Container[str]) -> TableSummary:
-        """Return the summary; `confirmed` holds the marks that users have confirmed before."""
+        """Return the summary; `confirmed` has the keys of readings that users accepted before."""
         is_export = self._is_export()
         marks: dict[str, None] = {}
         columns = []
@@ -258,7 +272,7 @@ class PageSummariser:
         return USE_LABELS.get(column.use) or self._register.column(column.use).heading
 
     def _is_export(self) -> bool:
-        """Whether the table has our own heading over each field that every export has."""
+        """Whether the table has the headings of this product's own export of the register."""
         own = {c.field: "".join(c.heading.split()) for c in self._register.columns}
         read = {c.use: c.name for c in self._columns if c.use not in USES}
         is_ours = all(name in (own[use], f"{own[use]}（元）") for use, name in read.items())
@@ -268,7 +282,7 @@ class PageSummariser:
     def _describe_words(
         self, column: ColumnPlan, *, is_export: bool
     ) -> Iterator[tuple[WordSummary, list[str]]]:
-        """Yield the commonest words, each with the marks of its effects."""
+        """Yield a status column's commonest words, each with keys that record its confirmation."""
         if (found := self._words.get(column.name)) is None:
             return
         first_crossed = next((one for one in self._words.values() if one.is_crossed), None)

@@ -26,9 +26,10 @@ DAY_NOT_USED = "不使用"
 
 @dataclass
 class TableFact:
-    """One select at the top of the page; `choice` is what the rows have now.
+    """A value that the user chooses for all rows of a table, in a drop-down of the preview.
 
-    `name` is a field, or a day above the table in words; its options are then the steps' headings.
+    `choice` is the current value. `name` is a field, or a formatted date found above the table; the
+    options for a date are the steps that it could belong to.
     """
 
     name: str
@@ -47,7 +48,7 @@ class TableFact:
 
 
 class FactCollector:
-    """Notes the deciding values of a page's lines as they pass."""
+    """Collects the rows' values of the fields that a user can set for the whole table."""
 
     def __init__(self, plan: TablePlan, page: ImportPage) -> None:
         self._plan, self._headings = plan, page.headings
@@ -63,7 +64,10 @@ class FactCollector:
                 self._values[column.field].add(line.values.get(column.field))
 
     def facts(self, above: Sequence[str], year: int) -> Iterator[TableFact]:
-        """Yield the facts; `above` are the lines over the table's header."""
+        """Yield a drop-down for each such field without a column, and each date in `above`.
+
+        `above` holds the lines of text over the table's header.
+        """
         steps = [column for column in self._columns if column.kind is Kind.DATE]
         for column in self._columns:
             if column not in steps and column.field not in self._headings:

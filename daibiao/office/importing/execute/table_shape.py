@@ -46,11 +46,11 @@ _TWO_SUBJECTS = re.compile(r"[一-鿿]{2}[和及、][一-鿿]{2}")  # 全年任�
 
 @dataclass(frozen=True)
 class ShapedTable:
-    """A table after some or all of its plan's reshaping.
+    """A table cut out of its sheet, after some or all of its plan's reshaping.
 
-    `before_presets` is the header after the steps. `origins` maps each row to its index before
-    them. A sideways table has `offset` title rows above its first column. `forms` are the
-    filled forms that became its rows.
+    `before_presets` is the header after the plan's steps but before the built-in reshapings.
+    `origins` maps each row to its index before the steps. A transposed table has `offset` title
+    rows. `forms` are the filled forms that became its rows.
     """
 
     place: TableRegion
@@ -63,11 +63,11 @@ class ShapedTable:
     forms: Sequence[form.FilledForm] = ()
 
     def origin(self, row: int) -> int:
-        """Return the row number before the steps; both count from 1."""
+        """Return the sheet row that a reshaped row came from; both count from 1."""
         return self.origins[row - 1] + 1 if 0 < row <= len(self.origins) else row
 
     def parts(self, how: str) -> list[TableHeader]:
-        """Return one header for each repetition of the columns."""
+        """Return a header for each repeated block of columns: `how` is "beside" or "timed"."""
         header, rows = self.place.header, self.place.sheet.rows
         if self.forms:
             return [header]
@@ -96,7 +96,10 @@ def unheaded_columns(place: TableRegion) -> list[ColumnHeading]:
 
 
 def cut_table(source: PreparedSheet, plan: TablePlan) -> ShapedTable:
-    """Apply the plan's range, direction, header and steps. Raises PlanError."""
+    """Cut a table out of its sheet and apply the plan's orientation, header and steps.
+
+    Raises PlanError.
+    """
     sheet = _crop(source.sheet, plan)
     above, first = plan.title_row - 1, plan.first_row - 1
     end, offset, titles = min(plan.last_row or len(sheet.rows), len(sheet.rows)), 0, list[int]()
@@ -141,7 +144,7 @@ def reshape(
     presets: Collection[str],
     protected: Collection[ColumnHeading] = (),
 ) -> ShapedTable:
-    """Apply the named presets; the result lists those that had an effect."""
+    """Return the table after the named built-in reshapings, listing those that had an effect."""
     if table.forms:
         return table
     place = table.place
@@ -154,7 +157,10 @@ def reshape(
 def split_sentences(
     table: ShapedTable, splits: Sequence[SentenceSplit], kept: Collection[str] = ()
 ) -> ShapedTable:
-    """Move the clauses of sentences into columns of their own; copy those of the `kept` columns."""
+    """Return the table with the clauses of sentences moved into columns of their own.
+
+    The columns in `kept` keep their full text too.
+    """
     place, columns = table.place, name_columns(table.place.header.headings)
     by_index = {columns[split.column].column: split for split in splits if split.column in columns}
     if not by_index:
@@ -238,7 +244,10 @@ def _header(rows: list[list[Any]], first: int, size: int) -> TableHeader:
 
 
 def _stacked_headings(lines: list[list[Any]]) -> Iterator[ColumnHeading]:
-    """The lowest text names a column; the text above it, or to the left of that, is its group."""
+    """Yield the headings of a multi-row header.
+
+    The lowest text names a column; the text above it, or to the left of that, is its group.
+    """
     group = ""
     for at in range(max(map(len, lines), default=0)):
         cells = [text_of(line[at]) if at < len(line) else "" for line in lines]

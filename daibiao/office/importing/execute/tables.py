@@ -32,9 +32,9 @@ FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[ImportPage]]] = {
 def execute(
     source: PreparedSheet, plan: TablePlan, shaped: ShapedTable | None = None
 ) -> list[ImportPage]:
-    """Return one page for each register that the table feeds. Raises PlanError.
+    """Read a table by its plan; return a page of records for each register it fills.
 
-    `shaped` is the table as the plan shapes it, if the caller has it already.
+    `shaped` is the reshaped table, if the caller has it already. Raises PlanError.
     """
     if plan.status != "read":
         pages = [unread_page(source, plan)]
@@ -54,7 +54,7 @@ def execute(
 
 
 def unread_page(source: PreparedSheet, plan: TablePlan) -> ImportPage:
-    """Return the page of a table that is skipped, or that waits for somebody to identify it."""
+    """Return an empty page, with the reason, for a skipped or unidentified table."""
     page = ImportPage(source.sheet.name, None, plan.reason, nearest=tuple(plan.alternatives))
     if plan.status == "unknown" or plan.reason == UNWANTED:
         page.top = top_of(source.sheet, plan.title_row - 1)
@@ -63,7 +63,7 @@ def unread_page(source: PreparedSheet, plan: TablePlan) -> ImportPage:
 
 
 def read_shaped(builder: PageBuilder) -> list[ImportPage]:
-    """Return the pages of a reshaped table; their lines carry its row numbers, not the sheet's."""
+    """Parse a reshaped table into pages of records, with its own row numbers, not the sheet's."""
     pages = build_pages(builder)
     for page in pages[:1]:
         page.unread = [*page.unread, *_discarded(builder.table)]
@@ -74,7 +74,7 @@ def read_shaped(builder: PageBuilder) -> list[ImportPage]:
 
 
 def _discarded(table: ShapedTable) -> Iterator[UnreadColumn]:
-    """Yield the columns whose cells a preset left out."""
+    """Yield the columns whose cells a built-in reshaping dropped."""
     place, header = table.place, table.place.header
     for heading in (h for h in table.before_presets.headings if h.column in header.discarded):
         rows = place.sheet.rows[header.row + header.height : place.end]
@@ -83,7 +83,7 @@ def _discarded(table: ShapedTable) -> Iterator[UnreadColumn]:
 
 
 def _readdress(page: ImportPage, table: ShapedTable, plan: TablePlan, sheet: Sheet) -> ImportPage:
-    """Give the page's lines the addresses of the original sheet."""
+    """Map the page's row numbers and cell addresses back to the original sheet; return it."""
     if table.origins:
         page.source = [_before_steps(line, table) for line in page.lines]
         page.kinds = {table.origin(row): kind for row, kind in page.kinds.items()}
