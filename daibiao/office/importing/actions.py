@@ -77,7 +77,7 @@ def _confirm(
 def _write_with_first_roster(
     request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: OnWritten
 ) -> ImportVerdict:
-    """Write the first roster and rewrite the imports that preceded it."""
+    """Import the first roster of deputies, and redo the imports made before it."""
     file_names = {name for name, _ in files}
     with transaction.atomic(), TemporaryDirectory(prefix="daibiao-") as folder:
         earlier = undo_pre_roster_imports(
@@ -90,7 +90,7 @@ def _write_with_first_roster(
 def _write(
     evaluated: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
 ) -> ImportVerdict:
-    """Raises ConcurrentWrite; then nothing is written."""
+    """Write an evaluated import under the lock. On ConcurrentWrite nothing is written."""
 
     def write() -> ImportVerdict:
         check_no_conflict(evaluated.prepared, request.township, evaluated.since)

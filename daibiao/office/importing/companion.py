@@ -15,13 +15,13 @@ from daibiao.office.importing.models import ImportBatch, ImportJob
 
 class Companion(Protocol):
     def preview_items(self, job: ImportJob) -> None:
-        """Try the job's items after the preview's trial write; all of it is rolled back."""
+        """Preview the job's news items after the trial write of its rows; all is rolled back."""
 
     def write_items(self, job: ImportJob, batch: ImportBatch, by: Author) -> None:
-        """Record the job's items, and note them in `batch.told`, which the caller saves."""
+        """Save the job's news items and list them in `batch.told`, which the caller saves."""
 
     def undo_items(self, batch: ImportBatch, by: Author) -> None:
-        """Take the batch's items back, before its rows are. Raises Refused."""
+        """Undo the batch's news items; called before its rows are undone. Raises Refused."""
 
 
 def load_companion() -> Companion:

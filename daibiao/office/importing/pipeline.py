@@ -40,11 +40,12 @@ PICTURES = "格内图片（未导入，可在记录的附件里上传）"
 
 @dataclass
 class SheetReading:
-    """A sheet with its plan, and the pages of each of the plan's tables.
+    """The result of reading a sheet: its plan, and pages of records for each of its tables.
 
     `is_own`: the plan was made for this sheet or an earlier version, not borrowed from a similar
     one. `is_revised`: a user passed it to this import for exactly this file. `read_by` has, by
-    table, the plan that its pages follow where open questions keep a part of its own from applying.
+    table, the reduced plan that was followed while unanswered questions suspend a part of the full
+    one.
     """
 
     original: Sheet
@@ -57,7 +58,7 @@ class SheetReading:
     _shapes: dict[int, ShapedTable] = field(default_factory=dict)
 
     def shaped(self, at: int) -> ShapedTable | None:
-        """Return a table as its plan reshapes it; None if it is not read by its columns."""
+        """Return table `at` as its plan reshapes it; None if unread or of a whole-sheet layout."""
         plan = self.plan.tables[at]
         is_read = plan.status == "read" and any(page.register for page in self.pages[at])
         if not (is_read and plan.has_columns):
@@ -77,7 +78,10 @@ def read_workbook(  # noqa: PLR0913 - the last four are optional
     *,
     detector: Detector = detect,
 ) -> Iterator[SheetReading]:
-    """Yield the reading of each sheet, or `only` of the named one. No sheet stops the others."""
+    """Yield a SheetReading for each sheet, or just the one named by `only`.
+
+    A failure on one sheet does not stop the others.
+    """
     reused = [library.find(sheet, file, digest) for sheet in workbook]
     plans = [
         _start_plan(sheet, found, file, digest)
@@ -130,7 +134,7 @@ def _start_plan(sheet: Sheet, found: ReusedPlan | None, file: str, digest: str) 
 def _or_continued(
     tables: list[TablePlan], source: PreparedSheet, before: Callable[[], SheetReading] | None
 ) -> list[TablePlan]:
-    """Return the tables or, if none was recognised, the continuation of the sheet before."""
+    """Return `tables` or, if none was recognised, a plan that continues the previous sheet."""
     if before is None or source.foreign or any(t.status != "unknown" or t.edited for t in tables):
         return tables
     continued = continue_table(source, before().source, before().plan.tables[-1])
@@ -140,7 +144,7 @@ def _or_continued(
 def _plan_tables(
     source: PreparedSheet, reused: ReusedPlan | None, detector: Detector
 ) -> list[TablePlan]:
-    """Return the reused tables, and detected ones for the rest of the sheet."""
+    """Return the saved table plans that still apply, and detected ones for the rest."""
     if reused and reused.fit is PlanFit.EXACT and reused.plan.tables:
         return reused.plan.tables
     detected, saved = detector(source), reused.plan.tables if reused else []
@@ -166,7 +170,10 @@ def _overlap(one: TablePlan, other: TablePlan) -> bool:
 def _may_replace(
     saved: TablePlan, detected: TablePlan, source: PreparedSheet, fit: PlanFit
 ) -> bool:
-    """Return whether a plan made for other rows applies. Two registers may share a header."""
+    """Whether a plan saved for other rows may override the one detected for this table.
+
+    Two registers may share a header, so where they differ the titles must agree.
+    """
     if detected.status == "skip" or source.foreign:
         return False
     if fit is PlanFit.TITLE or detected.register in (None, saved.register):
@@ -202,7 +209,10 @@ def _complete(reading: SheetReading, plan: TablePlan) -> TablePlan:
 
 
 def report_unread_cells(reading: SheetReading) -> None:
-    """Name pictures, and the cells outside a user's ranges: a later version may have grown."""
+    """List pictures, and cells outside a user's chosen ranges, as unread on the first page.
+
+    A later version of the sheet may have grown beyond those ranges.
+    """
     page = next((page for table in reading.pages for page in table if page.register), None)
     if page is not None:
         outside = sum(_cells_outside(reading)) if reading.plan.edited else 0
@@ -224,7 +234,7 @@ def _cells_outside(reading: SheetReading) -> Iterator[int]:
 
 
 def pages(workbook: Workbook, workbook_context: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield every page of a workbook as detection alone reads it."""
+    """Yield a workbook's pages of parsed records, using only detection and no saved plans."""
     for reading in read_workbook(workbook, workbook_context, PlanLibrary()):
         for table_pages in reading.pages:
             yield from table_pages

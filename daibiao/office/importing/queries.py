@@ -25,7 +25,7 @@ def find_source_lines(rows: Iterable[tuple[str, int]]) -> list[ImportedRow]:
 
 @dataclass(frozen=True)
 class UnwrittenWork:
-    """The unwritten rows and sheets of one township and year."""
+    """The rows and sheets that a township's imports for one year have not yet written."""
 
     year: int
     workbooks: Sequence[LeftBook]
@@ -43,7 +43,7 @@ class UnwrittenWork:
 
     @property
     def words(self) -> str:
-        """How much is missing, to be put before 没有写入."""
+        """The amount not written, such as "3 行 和 1 张表 ", to be put before 没有写入."""
         lines = (line for workbook in self.workbooks for line in workbook.lines)
         incomplete = sum(line[-1] == INCOMPLETE for line in lines)
         parts = [f"{self.rows - incomplete} 行"] if self.rows > incomplete else []
@@ -70,9 +70,9 @@ def left_in(township: Township, year: int) -> UnwrittenWork:
 
 @dataclass(frozen=True)
 class WaitingRows:
-    """How many imported rows of a register and year wait for an answer.
+    """The number of a register's imported rows of one year that await the clerk's reply.
 
-    Rows that are `written` lack only a value.
+    If `written`, those rows are stored and lack only a doubtful value.
     """
 
     register: str
@@ -84,7 +84,10 @@ class WaitingRows:
 def waiting_rows_by_town(
     townships: QuerySet[Township], last_year: int
 ) -> dict[int, list[WaitingRows]]:
-    """Return what waits of the years up to `last_year`, by the key of each town that has any."""
+    """Return, by township id, the counts of imported rows that await the clerk's reply.
+
+    Covers the years up to `last_year`; a township without such rows is left out.
+    """
     workbooks = LeftBook.objects.filter(
         batch__township__in=townships, batch__year__lte=last_year, **OPEN
     )
@@ -101,7 +104,7 @@ def waiting_rows_by_town(
 
 
 def left_by_year(township: Township) -> list[UnwrittenWork]:
-    """What is open of each year, the newest first."""
+    """Return the rows and sheets that imports left unwritten, for each year, newest first."""
     by_year: dict[int, list[LeftBook]] = {}
     open_workbooks = LeftBook.objects.filter(batch__township=township, **OPEN).select_related(
         "batch"

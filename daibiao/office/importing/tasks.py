@@ -62,7 +62,7 @@ def look(job: int) -> None:
 
 @task()
 def preview_file(job: int, file: str) -> None:
-    """Preview one corrected file for the grid; the whole upload stays to be checked."""
+    """Rebuild the preview of one corrected file; the whole upload must still be rechecked."""
     import_job = ImportJob.objects.get(pk=job)
     done = job_files.read_correction(import_job.folder) == CorrectedFile(file, import_job.answered)
     if import_job.state in IN_REVIEW and import_job.is_stale and not done:
@@ -71,7 +71,7 @@ def preview_file(job: int, file: str) -> None:
 
 @task()
 def write(job: int) -> None:
-    """Write what was confirmed, all or nothing."""
+    """Write a confirmed import job's records to the registers, all or nothing."""
     import_job = ImportJob.objects.get(pk=job)
     if import_job.state == JobState.WRITING and import_job.batch is None:
         _run_guarded(import_job, _write)
@@ -203,13 +203,13 @@ def _other_year(job: ImportJob, verdict: ImportVerdict, number: int) -> int | No
 
 
 def _top_without_deadlines(sheet: JobSheet) -> list[list[str]]:
-    """Return the sheet's first rows without the days due, which often lie in the next year."""
+    """Return the sheet's first rows without deadline columns, which often show next year."""
     due = {sheet.places.get(name) for name, heading, *_ in sheet.columns if is_due(heading)}
     return [[cell for at, cell in enumerate(row) if at not in due] for row in sheet.top]
 
 
 def forget_before(job: ImportJob, number: int) -> None:
-    """Delete the previews before round `number`, keeping sheet stubs for open pages."""
+    """Delete the previews older than revision `number`; sheet stubs stay for open web pages."""
     JobSheet.objects.filter(job=job, round=FILE_ROUND).delete()
     JobRow.objects.filter(job=job, round__lt=number).delete()
     JobQuestion.objects.filter(job=job, round__lt=number).delete()
