@@ -102,6 +102,3 @@ def _summarize_marks(marks: Sequence[_Mark]) -> tuple[str, str, str]:
         return planned[-1], marks[-1].unknown or "未完成", ""
     done = marks[-1].when
     return planned[0], "已完成", "" if done == planned[0] or "季" in done else done
-
-
-# Monthly columns with a matter's progress: 4月 启动, 5月 推进, 6月 完成.
