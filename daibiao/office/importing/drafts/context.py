@@ -37,7 +37,7 @@ UNSAVED_UID_BASE = -1000  # keys are compared by hash, and hash(-1) equals hash(
 
 @dataclass(slots=True)
 class LeaveList:
-    """The people named for an event; `first_line` is the first line with its headcounts."""
+    """The people named on an event's attendance list; `first_line` has its head counts."""
 
     event: Event
     first_line: Any = None
@@ -46,10 +46,10 @@ class LeaveList:
 
 
 class ImportContext:
-    """Everything that a builder may look up; loaded once, without a query per line."""
+    """The township's people, places and events, loaded once for an import to look up."""
 
     def __init__(self, township: Township, year: int, *, takes_names: bool = False) -> None:
-        """With `takes_names`, any name is taken for a deputy while there is no roster."""
+        """With `takes_names`, any name is accepted as a deputy's while there is no roster."""
         self.township = township
         self.year, self.level = year, usual_level(township)
         self.takes_names = takes_names
@@ -144,7 +144,7 @@ class ImportContext:
 
     @cached_property
     def logged_events(self) -> set[int]:
-        """The keys of the trainings' and inspections' events that came from a log of activities."""
+        """The primary keys of training and inspection events imported from an activity log."""
         notes = ImportedRow.objects.filter(batch__township=self.township, batch__undone_at=None)
         sheet = {name: OuterRef(name) for name in ("batch", "file", "sheet", "line")}
         of_logs = notes.filter(Exists(notes.filter(table=Activity._meta.label, **sheet)))
@@ -176,7 +176,7 @@ class ImportContext:
         return self.event_lookup.attended(day, occasion)
 
     def has_opinion(self, day: date | None, content: str) -> bool:
-        """Whether an opinion of that day with those words was stored before this import."""
+        """Whether an opinion with this day and content was stored before this import."""
         if self._opinions is None:
             stored = Opinion.objects.filter(township=self.township)
             rows = stored.exclude(standing=Standing.VOID)
@@ -238,13 +238,13 @@ class ImportContext:
             self.seat(mandate)
 
     def seat(self, mandate: Mandate) -> None:
-        """Remember a mandate, if it is of the office's usual level."""
+        """Add a mandate to `seats`, if it is confirmed and of the office's usual level."""
         if mandate.level == self.level and mandate.standing == Standing.CONFIRMED:
             key = (self.uid(mandate.person), mandate.started_on)
             self.seats[key] = (mandate.person, mandate.started_on, mandate.ended_on)
 
     def in_office(self, day: date | None) -> list[Person]:
-        """Who held a mandate of the usual level on that day."""
+        """Return the persons who held a mandate of the office's usual level on that day."""
         persons = {}
         for person, since, until in self.seats.values():
             begun = day is None or since is None or since <= day
@@ -278,7 +278,7 @@ class ImportContext:
 
 
 def _is_described(person: Person) -> bool:
-    """Whether more than a name is known, as a roster says it."""
+    """Whether the person has a detail that a roster gives, such as a village or a phone."""
     return bool(person.village_id or person.phone or person.sex or person.birth or person.post)
 
 

@@ -24,14 +24,14 @@ class LineAddress(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class RowDraft:
-    """One proposed row.
+    """A database row that one spreadsheet row proposes to write.
 
-    `key` identifies the fact within its table. `row` is the row as if new, and `known` the existing
-    row for the same fact. `many` holds many-to-many rows by field, `parts` child rows that are
-    replaced together, and `story` the words for the parts of the record's story.
+    `key` identifies the record within its table. `row` is the row as if new, and `known` the
+    existing row for the same record. `many` holds many-to-many rows by field, `parts` child rows
+    that are replaced together, and `story` the texts of the record's problem, action and result.
 
-    `is_repeat`: the fact's own register already has it. `fills`: only empty fields may be written.
-    `may_grow`: later lines of this import may add to it. `is_valid`: it may be written as it is.
+    `is_repeat`: the event's own register already has it. `fills`: only empty fields may be written.
+    `may_grow`: later rows of this import may add to it. `is_valid`: it may be written as it is.
     """
 
     row: Model
@@ -82,5 +82,5 @@ class RowDraft:
 
     @property
     def target(self) -> Model:
-        """The row that holds this fact once everything is written."""
+        """The row that the draft is written to: the matched record, or else the new row."""
         return self.known or self.row

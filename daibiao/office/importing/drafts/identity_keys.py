@@ -55,7 +55,7 @@ def defaulted_identity(table: type[Model]) -> frozenset[str]:
 
 
 def part_of_key(value: Any) -> Any:
-    """Texts without punctuation, amounts as numbers, everything else as it is."""
+    """Normalise a value for a key: text loses its punctuation, a Decimal becomes a float."""
     if isinstance(value, str):
         return plain(value)
     if isinstance(value, Decimal):
@@ -64,7 +64,7 @@ def part_of_key(value: Any) -> Any:
 
 
 def key_of(row: Model, context: ImportContext) -> tuple[Any, ...]:
-    """The key of a row that may not be written yet."""
+    """Return the normalised values that identify a row, whether or not it is saved."""
     table = type(row)
     if table in LOOKED_UP:
         return (context.uid(row),)
@@ -86,12 +86,12 @@ def key_of(row: Model, context: ImportContext) -> tuple[Any, ...]:
 
 @cache
 def _key_columns(table: type[Model]) -> tuple[tuple[str, str], ...]:
-    """The fields of a key with their columns."""
+    """Return (field name, column name) for each field that identifies a row of the table."""
     columns = {field.name: field.attname for field in table._meta.concrete_fields}
     return tuple((name, columns[name]) for name in identity_of(table))
 
 
 def keys_in(table: type[Model], rows: Iterable[tuple[Any, ...]]) -> Iterable[tuple[int, int]]:
-    """Hash of the key and primary key of stored rows, given as values of (pk, *key)."""
+    """Yield (hash of the identity key, primary key) for rows given as (pk, *key values)."""
     for pk, *values in rows:
         yield hash(tuple(part_of_key(value) for value in values)), pk

@@ -65,7 +65,7 @@ def answer_everywhere(*, job: ImportJob, question: str, reply: str, by: Author) 
 
 
 def questions_like(question: JobQuestion, among: Iterable[JobQuestion]) -> list[JobQuestion]:
-    """Return the questions, itself included, that put the same choice about other records."""
+    """Return the questions, itself included, that offer the same choices about other rows."""
 
     def kind_of(one: JobQuestion) -> tuple[Any, ...]:
         return one.file, one.sheet, one.register, *map(one.told.get, ("code", "field", "choices"))
@@ -77,7 +77,10 @@ def questions_like(question: JobQuestion, among: Iterable[JobQuestion]) -> list[
 
 @transaction.atomic
 def answer_alike(*, job: ImportJob, question: str, reply: str, by: Author) -> int:
-    """Answer a question and the open ones like it; return their rows. Raises as for one."""
+    """Give one reply to an import question and to the unanswered ones with its choices.
+
+    Returns the number of rows answered. Raises NotUnderstood, NotAsked.
+    """
     shown = JobQuestion.objects.filter(job=job, round__in=(FILE_ROUND, job.round))
     asked = shown.filter(mark=question).order_by("round").first()
     alike = questions_like(asked, shown.filter(round=asked.round, said="")) if asked else []
@@ -87,7 +90,7 @@ def answer_alike(*, job: ImportJob, question: str, reply: str, by: Author) -> in
 
 @transaction.atomic
 def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
-    """Accept every suggestion that has evidence; return the numbers of questions and rows."""
+    """Accept every suggested reply with evidence; return the numbers of questions and rows."""
     by.must_write(job.township_id)
     backed = [question for question in open_questions(job) if question.is_backed]
     answers = [(*all_rows_place(question.mark), AS_SUGGESTED) for question in backed]
@@ -98,9 +101,10 @@ def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
 
 @transaction.atomic
 def answer_guesses(*, job: ImportJob, keys: Collection[str], reply: str, by: Author) -> int:
-    """Give these guesses, open or settled, one of their choices; return their number.
+    """Store the clerk's reply to the table assumptions with these keys; return how many.
 
-    Without a `reply` each is confirmed. Raises NotAllowed, NotAsked, NotNow, NotUnderstood.
+    Without a `reply` each assumption is confirmed. An earlier reply is replaced. Raises NotAllowed,
+    NotAsked, NotNow, NotUnderstood.
     """
     by.must_write(job.township_id)
     shown = job.sheets.filter(round=job.round).only("guesses")
@@ -121,7 +125,10 @@ def answer_guesses(*, job: ImportJob, keys: Collection[str], reply: str, by: Aut
 
 
 def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> int:
-    """Void or keep a record that left its sheet, or all for no `question`; return how many."""
+    """Store whether to void or keep an imported record that its sheet no longer lists.
+
+    An empty `question` means all such records. Returns the number of replies stored.
+    """
     listed = (one for sheet in job.sheets.filter(round=job.round) for one in sheet.missing)
     marks = [one["question"] for one in listed if question in ("", one["question"])]
     reply = VOID_RECORD if void else KEEP_RECORD
@@ -199,7 +206,7 @@ def _years_by_field(row: JobRow) -> Years:
 
 
 class _YearOnly:
-    """Only the year of a day."""
+    """A stand-in for a date, which has only a `year`."""
 
     def __init__(self, year: int) -> None:
         self.year = year

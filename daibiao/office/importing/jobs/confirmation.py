@@ -17,12 +17,12 @@ CONFIRMED = "已确认"
 
 
 def general_answers(job: ImportJob) -> dict[str, str]:
-    """Return the answers that are about no single row, by their key."""
+    """Return the clerk's replies that apply to no single row, by question key."""
     return {key: reply for _, _, row, key, reply in job.answers if not row}
 
 
 def is_assumed(guess: Mapping[str, Any]) -> bool:
-    """Return whether the preview applies an answer to this guess that no user has given."""
+    """Return whether the preview applies a preselected choice that no user has confirmed."""
     if guess["code"] == GuessKind.CHANGE_DAY:
         return bool(guess["settled_by"] != SettledBy.USER and guess["answer"])
     return bool(guess["settled_by"] == SettledBy.PAGE)
@@ -31,9 +31,9 @@ def is_assumed(guess: Mapping[str, Any]) -> bool:
 def save_replies(
     *, job: ImportJob, pages: Collection[JobSheet], replies: Mapping[str, str], by: Author
 ) -> bool:
-    """Store the replies to a table's guesses; return whether any changes an answer.
+    """Store the clerk's replies to the assumptions made about a table.
 
-    Raises NotAllowed, NotNow, NotUnderstood.
+    Returns whether any differs from the choice in force. Raises NotAllowed, NotNow, NotUnderstood.
     """
     answers = []
     for guess in (guess for page in pages for guess in page.guesses):

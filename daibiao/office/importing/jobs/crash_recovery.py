@@ -19,7 +19,7 @@ TOO_OLD = f"放了 {RETENTION_DAYS} 天没有写入，上传的文件已经删�
 
 
 def resume() -> int:
-    """Take up again what a dead worker left; returns how many jobs.
+    """Queue again the import jobs that a crashed worker left running; return how many.
 
     Only the one active worker may call this, before it takes a task.
     """

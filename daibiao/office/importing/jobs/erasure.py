@@ -56,7 +56,7 @@ def erase_workbooks(township: int, rows: Sequence[Model], identifiers: Iterable[
 
 
 def _erase_earlier_values(table: str, keys: list[int]) -> None:
-    """Drop the texts that imports kept for an undo, which the erasure rules out anyway."""
+    """Delete these rows' old texts, kept by imports for an undo that erasure rules out."""
     model: type[Model] = apps.get_model(table)
     personal = {field.attname for field in text_fields(model)}
     for note in ImportedRow.objects.filter(table=table, row__in=keys):
@@ -115,7 +115,7 @@ def _job_holds(job: ImportJob, digests: set[str], words: set[str]) -> bool:
 
 
 def _preview_texts(job: ImportJob) -> Iterator[object]:
-    """A preview also quotes stored records: old values, and rows that left the sheet."""
+    """Yield a preview's texts to search for personal data; it also quotes stored records."""
     yield from job.sheets.values_list("missing", flat=True)
     yield from job.rows.values_list("cells", "more", "problems").iterator()
 

@@ -27,7 +27,7 @@ class NotUploaded(Refused):
 
 
 class NotNow(Refused):
-    """The job is past this step."""
+    """The import job's state no longer allows the requested action."""
 
 
 @dataclass(frozen=True)
@@ -136,9 +136,9 @@ def refresh_preview(*, job: ImportJob, by: Author) -> ImportJob:
 
 
 def write(*, job: ImportJob, wrong: int = 0, by: Author) -> ImportJob:
-    """Begin to write; a second press changes nothing. Raises NotAllowed.
+    """Queue the writing of a previewed import; a repeated call changes nothing.
 
-    ``wrong`` is how many wrong rows a person has seen and leaves out.
+    `wrong` is the number of invalid rows that the user agreed to leave out. Raises NotAllowed.
     """
     by.must_write(job.township_id)
     job_files.forget_stop(job.folder)
@@ -174,9 +174,10 @@ def stop(*, job: ImportJob, by: Author) -> ImportJob:
 def save_answers(
     *, job: ImportJob, answers: Iterable[Sequence[Any]], by: Author, outdates_preview: bool = True
 ) -> int:
-    """Store answers as [file, sheet, row, cell, reply]; a later one for a cell wins.
+    """Store the clerk's replies, each as [file, sheet, row, cell, reply]; return how many.
 
-    Answers that only agree with the preview do not outdate it.
+    A later reply for a cell wins. Replies that only agree with the preview are saved without
+    `outdates_preview`, so that it is not made again.
     """
     by.must_write(job.township_id)
     locked = ImportJob.objects.select_for_update().get(pk=job.pk)

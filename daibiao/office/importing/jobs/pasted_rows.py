@@ -32,7 +32,7 @@ TOO_LARGE = (
 
 @dataclass(frozen=True)
 class PastedSheet:
-    """Rows of equal width. The `header` and the `skipped` rows are indexes into them."""
+    """Pasted cells as rows of equal width; `header` and `skipped` are indexes of rows."""
 
     register: Register
     rows: list[list[str]]
@@ -82,7 +82,7 @@ def find_header(rows: Sequence[list[str]], register: Register) -> int | None:
 
 
 def as_sheet(rows: list[list[str]], register: Register, beneath: Sequence[str]) -> PastedSheet:
-    """Return the rows under their own headings, or else those of the fields `beneath` them."""
+    """Return pasted rows as a sheet; if they lack a header, add one for the fields `beneath`."""
     if (header := find_header(rows, register)) is not None:
         return PastedSheet(register, rows, header)
     known = {column.field: column.heading for column in register.columns}

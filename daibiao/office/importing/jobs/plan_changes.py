@@ -74,10 +74,10 @@ def change_plan(
     by: Author,
     only_its_file: bool = False,
 ) -> int:
-    """Apply a change and preview the job again; return the table's new place in the plan.
+    """Apply an edit to how a sheet is read, and queue a new preview of the job.
 
-    With `only_its_file` the other files wait for `check_corrected_upload`.
-    Raises NotAllowed, NotNow, PlanError.
+    Returns the table's new index in the sheet's plan. With `only_its_file` the other files wait for
+    `check_corrected_upload`. Raises NotAllowed, NotNow, PlanError.
     """
     by.must_write(job.township_id)
     editor = PlanEditor(reading, table)
@@ -108,7 +108,7 @@ def preview_file(*, job: ImportJob, file: str, by: Author) -> None:
 
 
 def check_corrected_upload(*, job: ImportJob, by: Author, staying_in: str = "") -> None:
-    """Queue the check of all files after corrections, unless the user stays in their file."""
+    """Queue a full preview after one file's correction, unless the user is `staying_in` it."""
     if not (job.is_in_review and job.is_stale):
         return
     correction = job_files.read_correction(job.folder)
@@ -117,7 +117,7 @@ def check_corrected_upload(*, job: ImportJob, by: Author, staying_in: str = "") 
 
 
 def current_round(job: ImportJob, file: str, sheet: str) -> int | None:
-    """Return the round that shows a sheet with every change to it; None while it is made."""
+    """Return the number of the preview with every change to a sheet; None while it is made."""
     if not job.is_stale:
         return job.round
     if job_files.read_correction(job.folder) == CorrectedFile(file, job.answered):
@@ -141,7 +141,7 @@ def _is_changed(job: ImportJob, file: str, sheet: str) -> bool:
 
 
 def reopen(*, source: ImportSource, by: Author) -> ImportJob:
-    """Start a job on a written workbook, read as it was then, and log who opened it.
+    """Start a new job on an imported workbook with its saved plans, and log who opened it.
 
     Raises NotAllowed, NotKept.
     """

@@ -65,7 +65,7 @@ def value_as_known(row: Model, name: str) -> Any:
 
 
 def agree(one: Any, other: Any) -> bool:
-    """Whether two values can state one fact."""
+    """Whether two values are compatible: equal, one blank, or one a vaguer form of a date."""
     if one in BLANK or other in BLANK or one == other:
         return True
     return is_coarser(one, other) or is_coarser(other, one)
@@ -86,7 +86,7 @@ class _Identity:
 
 @cache
 def _split_identity(table: type[Model]) -> _Identity | None:
-    """Return None for the tables whose records the builders find."""
+    """Return a table's identifying columns by how they are compared; None if builders match it."""
     register, names = register_of(table), identity_of(table)
     if register is None or table in (*LOOKED_UP, Mandate):
         return None
@@ -110,13 +110,13 @@ def _split_identity(table: type[Model]) -> _Identity | None:
 
 
 def wording_of(table: type[Model]) -> str:
-    """Return the identifying column that each table words in its own way, or ""."""
+    """Return the identifying free-text column, whose wording varies between sheets, or ""."""
     identity = _split_identity(table)
     return identity.wording if identity else ""
 
 
 class AgreeingRecords:
-    """The stored records of a township and the new ones of an import, by their subject."""
+    """An index of stored and newly imported records, to find those that a row may repeat."""
 
     def __init__(self, context: ImportContext) -> None:
         self._context = context
@@ -129,19 +129,22 @@ class AgreeingRecords:
         self._days: dict[tuple[Any, ...], dict[int, NearbyDays[Model]]] = {}
 
     def add(self, table: type[Model], drafts: list[RowDraft]) -> None:
-        """Offer new rows to the sheets that follow theirs."""
+        """Add new drafts to the index, so that rows of later sheets can match them."""
         if _split_identity(table):
             self._added[table] += drafts[: MAX_KEPT_DRAFTS - len(self._added[table])]
 
     def find(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
-        """Return the records that agree with the draft, and those that would but for their day."""
+        """Return the records compatible with the draft, and near matches to ask about.
+
+        A near match differs only in its day, its lead deputy or a value that may be a default.
+        """
         identity = _split_identity(type(draft.row))
         if identity is None:
             return [], []
         return self._compare(draft, identity, self._with_subject(draft, identity))
 
     def find_reworded(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
-        """Return the records that agree but for words left out of a title, and looser matches."""
+        """Return the records that match but for a shortened title, and looser matches."""
         identity = _split_identity(type(draft.row))
         if identity is None or identity.register.slug not in NAMED_ONCE_A_YEAR:
             return [], []
@@ -174,7 +177,7 @@ class AgreeingRecords:
         return agreeing, near + reworded
 
     def _is_named_otherwise(self, draft: RowDraft, record: Model, identity: _Identity) -> bool:
-        """Whether the row words the record's title otherwise, and other cells bear that out."""
+        """Whether the row's title rewords the record's, and other cells confirm the match."""
         row, register = draft.row, identity.register
         new, old = (title_core(vars(one)[register.title]) for one in (row, record))
         lead, number = (self._value(row, name) for name in ("lead_id", "number"))
@@ -190,7 +193,7 @@ class AgreeingRecords:
         return self._count_shared_details(row, record, register.title) >= MIN_SHARED_DETAILS
 
     def find_alike(self, draft: RowDraft) -> tuple[list[Model], list[Model]]:
-        """Return only looser matches: the records of about its day, in like words."""
+        """Return no certain matches, and the records with a nearby day and a similar text."""
         row, identity = draft.row, _split_identity(type(draft.row))
         if identity is None or not identity.wording:
             return [], []
@@ -221,7 +224,10 @@ class AgreeingRecords:
         return self._count_shared_details(row, record, identity.wording) >= MIN_SHARED_DETAILS
 
     def _count_shared_details(self, row: Model, record: Model, title: str) -> int:
-        """Count what both state alike beside their words; 0 if their titles name two villages."""
+        """Count the details, such as lead deputy or budget, that a row and a record share.
+
+        A village named in both titles counts too. Returns 0 if the titles name different villages.
+        """
         first, second = ({*self._context.villages.named_in(vars(r)[title])} for r in (row, record))
         if first and second and first != second:
             return 0
@@ -229,7 +235,7 @@ class AgreeingRecords:
         return len(first & second) + sum(1 for new, old in values if new and new == old)
 
     def _dated_records(self, draft: RowDraft, identity: _Identity) -> dict[int, NearbyDays[Model]]:
-        """Return the records that precede the draft's sheet, by what else identifies them."""
+        """Return stored and earlier sheets' records by day, by a hash of their non-text key."""
         key = type(draft.row), draft.source[:2]
         if key not in self._days:
             days: dict[int, NearbyDays[Model]] = defaultdict(NearbyDays)
@@ -246,7 +252,7 @@ class AgreeingRecords:
     def _titled_records(
         self, draft: RowDraft, identity: _Identity
     ) -> tuple[list[Model], list[str]]:
-        """Return the records that precede the draft's sheet, and their titles' characters."""
+        """Return the stored and earlier sheets' records, and each title's sorted characters."""
         register = identity.register
         table, sheet = type(draft.row), draft.source[:2]
         if (table, sheet) not in self._titles:
@@ -342,7 +348,7 @@ def _may_be_one_day(register: Register, new: tuple[Model, date], old: tuple[Mode
 
 
 def _sort_characters(title: str) -> str:
-    """Titles are compared in any order of their words: 改造管网 is 管网改造."""
+    """Sort a title's characters, so that word order is ignored: 改造管网 equals 管网改造."""
     return "".join(sorted(title))
 
 
@@ -351,7 +357,7 @@ def _hash_subject(values: list[Any]) -> int:
 
 
 def _is_of_year(record: Model, draft: RowDraft, register: Register) -> bool:
-    """Whether one gives only a year, in which the other was voted on or finished."""
+    """Whether row or record has only a year, in which the other was voted on or finished."""
     row = draft.row
     if register.day in draft.implied and register.slug in NAMED_ONCE_A_YEAR:
         # The month is the table's own, as in 10月进度表, and says no more than its year.

@@ -23,7 +23,7 @@ ROWS_PER_QUERY = 200
 
 
 class Baseline:
-    """Loads each table once, when it is first asked for."""
+    """What earlier imports wrote to a township's records; each table is loaded on first use."""
 
     def __init__(self, township: int) -> None:
         self._township = township
@@ -37,7 +37,7 @@ class Baseline:
         )
 
     def starts_on_table_day(self, record: Model) -> bool:
-        """Return whether an import added the record from the day of its table, for want of one."""
+        """Return whether an import, lacking a start date, gave the record its table's date."""
         table = type(record)
         if table not in self._table_days:
             added = self.notes(table).filter(did=Did.ADDED).only("row", "before")
@@ -46,14 +46,14 @@ class Baseline:
 
     @cached_property
     def reworks(self) -> dict[int, list[Values]]:
-        """The later rounds of each opinion that has some; exports show the last of them."""
+        """The rounds of renewed handling, by opinion id; exports show the last round."""
         rounds = defaultdict(list)
         for row in Unsealer().dicts(Rework.objects.filter(opinion__township=self._township)):
             rounds[row["opinion_id"]].append(row)
         return dict(rounds)
 
     def edits(self, table: type[Model]) -> dict[int, Values]:
-        """Return, by primary key, the imported values of the columns that now hold others."""
+        """Return, by primary key, the last imported values of the columns edited since."""
         if table not in self._edits:
             chunks = in_chunks(edited_rows(table._meta.label, self._township))
             self._edits[table] = {
@@ -81,7 +81,7 @@ class Baseline:
             )
 
     def children(self, table: type[Model], owner: str) -> dict[int, list[Values]]:
-        """Return the links or list items as imports left them, by their `owner` column."""
+        """Return a child table's rows as last imported, by the parent id in column `owner`."""
         if table not in self._children:
             keys: set[int] = set()
             for row, did in self.notes(table).values_list("row", "did"):
@@ -127,7 +127,10 @@ def _imported_values(notes: list[ImportedRow], history: list[Entry]) -> Values:
 
 
 def _stated_values(note: ImportedRow, history: list[Entry]) -> Values:
-    """Return the file's values with today's keys, if the town has joined another office since."""
+    """Return the values that a file gave for columns which the import did not overwrite.
+
+    Foreign keys are renumbered if the town's data has since been merged into another office's.
+    """
     batch = note.batch
     if batch.last_entry >= 0:
         return note.stated or {}

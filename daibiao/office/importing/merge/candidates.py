@@ -59,14 +59,14 @@ class CorrectionPair:
 
     @property
     def only_completes(self) -> bool:
-        """Whether no identifying value is replaced."""
+        """Whether the row only fills a blank or makes a year exact, and replaces no value."""
         old = self.old.key.get(self.column)
         return old in BLANK or is_year_only(old)
 
 
 @cache
 def _detail_columns(table: type[Model]) -> tuple[str, ...]:
-    """Return the describing columns, without those that change as a matter is handled."""
+    """Return the non-identifying columns, except those that change as a matter is handled."""
     skipped = {"id", "township_id", "event_id", "household_id", "remark", "hidden_speaker"}
     skipped |= {"hidden_content"}
     skipped |= {"answer", "progress", "year_only", "known_by_month", "filled", *key_columns(table)}
@@ -99,7 +99,7 @@ def _without(version: RecordVersion, column: str) -> tuple[Any, ...]:
 def close_pairs(
     table: type[Model], missing: list[RecordVersion], new: list[RecordVersion]
 ) -> list[CorrectionPair]:
-    """Return the unambiguous pairs that differ in at most one identifying cell."""
+    """Return the unambiguous (removed record, new row) pairs with at most one key cell changed."""
     found: dict[tuple[RecordVersion, RecordVersion], CorrectionPair] = {}
     # First those that differ only in standing: they must not compete for other partners.
     for columns in (("",), tuple(new[0].key)):
@@ -136,7 +136,7 @@ def _pair(
 
 
 def _may_be_another(table: type[Model], pair: CorrectionPair) -> bool:
-    """Return whether one row deleted and another inserted would look just like this."""
+    """Return whether the row may be a different record, and not a correction of the old one."""
     old, new = pair.old.key[pair.column], pair.new.key[pair.column]
     if table in LOOKUP_KEYS and table is not Event:
         shared = sum(pair.new.details.get(name) == was for name, was in pair.old.details.items())
@@ -162,7 +162,7 @@ def is_next_of_series(old: RecordVersion, new: RecordVersion, series: set[int]) 
 
 
 def series_marks(version: RecordVersion) -> Iterator[int]:
-    """Yield what `is_next_of_series` needs to know of an unchanged record."""
+    """Yield hashes of a record's key without its date or event, for `is_next_of_series`."""
     for name, value in version.key.items():
         if isinstance(value, date) or name == "event_id":
             yield hash(_without(version, name))

@@ -100,7 +100,11 @@ class FieldMerger:
                     setattr(known, name, mark)
 
     def _correct_own_words(self, draft: RowDraft, known: Opinion) -> None:
-        """A line that names no speaker may be from an export, whose words are only a summary."""
+        """Take the row's text as a confidential opinion's original wording, or add a notice.
+
+        A confidential row that names no speaker may be from an export, which has only the summary.
+        Its text is not taken.
+        """
         given = vars(draft.row)
         if given["content"] in (known.content, known.hidden_content):
             return
@@ -113,7 +117,7 @@ class FieldMerger:
             )
 
     def _known_better(self, draft: RowDraft, known: Model) -> list[str]:
-        """Return the columns of which the line says less than the record."""
+        """Return the columns to leave unchanged because the row is vaguer than the record."""
         names = [name for name in draft.implied if vars(known).get(name) not in (None, "")]
         if self.merge.may_withdraw(draft.source[:2], known):
             names = [name for name in names if isinstance(vars(known)[name], date)]
@@ -137,7 +141,10 @@ class FieldMerger:
         return names + self._post_beside_workplace(draft, known)
 
     def _corrects_own(self, draft: RowDraft, known: Model) -> bool:
-        """Whether the line corrects a record, other than one that its sheet once found stored."""
+        """Whether the row was paired with the record as its correction.
+
+        False if an earlier version of the sheet only matched the record and did not add it.
+        """
         if draft.source not in self.context.paired_lines:
             return False
         sheet = draft.source[:2]
@@ -146,7 +153,10 @@ class FieldMerger:
         return not self.merge.has_matched(sheet, known)
 
     def _stated_more_exactly(self, draft: RowDraft, known: Model) -> list[str]:
-        """Return the columns in which another file's value fits a lower bound or a general word."""
+        """Return the columns to keep because another file gave a more exact value.
+
+        The row has only a lower bound, or a general word (视察) that covers the stored choice.
+        """
         old, new = vars(known), vars(draft.row)
         names = [name for name in draft.minimums if (new[name] or 0) < (old[name] or 0)]
         names += [name for name, covered in draft.general if old[name] in covered]
@@ -158,7 +168,7 @@ class FieldMerger:
         return [] if is_own else names
 
     def _is_listed_without_role(self, draft: RowDraft, known: Model) -> bool:
-        """Whether a group's vice leader stands among the members of a table that names none."""
+        """Whether a vice leader is listed as a member by a table that has no column of roles."""
         if not isinstance(known, GroupRole) or known.part != GroupPart.VICE:
             return False
         has_roles = "vice" in self.context.headings or "part" in self.context.headings
@@ -167,7 +177,10 @@ class FieldMerger:
     def _kept_from_other_table(
         self, draft: RowDraft, known: Model, *, is_undated: bool
     ) -> list[str]:
-        """Return the inferred categories, and the title by which an undated row names a record."""
+        """Return the columns to keep because another table gave their stored values.
+
+        They are the categories that this row only implies, and the title if the row is undated.
+        """
         names, register = [*draft.inferred], register_of(type(known))
         if is_undated and register and register.slug in NAMED_ONCE_A_YEAR:
             names.append(register.title)
@@ -180,7 +193,7 @@ class FieldMerger:
         return [n for n in names if n in draft.inferred and version.file != draft.source.file]
 
     def _post_beside_workplace(self, draft: RowDraft, known: Model) -> list[str]:
-        """A column of workplaces only fills 工作单位及职务, since it says nothing of the post."""
+        """Return ["post"], to keep a stored 工作单位及职务, if the column has only workplaces."""
         heading = self.context.headings.get("person__post", "")
         if not (
             isinstance(known, Person) and known.post and WORKPLACE_HEADING.fullmatch(plain(heading))
@@ -261,7 +274,11 @@ class FieldMerger:
         )
 
     def _may_clear(self, draft: RowDraft, field: Any, stored: str) -> bool:
-        """A changed plan withdraws what this file wrote; an emptied cell is a question."""
+        """Return whether a stored value may be emptied because the row no longer has it.
+
+        A file read again by a changed plan takes back what it wrote. About an emptied cell the
+        clerk is asked.
+        """
         sheet, record = draft.source[:2], draft.target
         if draft.fills or record.pk is None:
             return False
@@ -318,7 +335,10 @@ class FieldMerger:
             draft.other_changes += ((_label(relation), values[0] if stored else "", values[1]),)
 
     def _says_less(self, draft: RowDraft, name: str, stored: str, new: str) -> bool:
-        """Whether a list is a state or a summary against a reply, or is only inferred."""
+        """Whether the row's list says less than the stored one, which is then kept.
+
+        It does if it is a status word or a summary in place of a reply letter, or is only inferred.
+        """
         if name == "letters" and _is_state_for_text(new, stored):
             return True
         is_summary = name == "letters" and len(new) <= len(stored) * MAX_SUMMARY_SHARE
@@ -364,7 +384,7 @@ def _shorter_wording(row: Model, known: Model) -> list[str]:
 
 
 def _add_progress_remark(row: Any, stored: str, new: str) -> None:
-    """Keep in the remark what a line says of the handling in fewer words than the stored reply."""
+    """Add the row's short progress note to its remark, unless the stored reply contains it."""
     if plain(new) not in plain(stored):
         row.remark = append_remark(row.remark, f"{PROGRESS_LABEL}：{new}")
 
@@ -396,8 +416,10 @@ def _prevails(field: Field[Any, Any], new: Any, old: Any, *, fills: bool) -> boo
 
 
 def is_less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
-    """Whether `new` is only a vaguer form of `old`. 1996-03 for 1996-03-10, 0007099 for 000-7099, 5
-    for 2025-05, a masked text, or a text without the final stop, which a list cell loses.
+    """Whether `new` is only a vaguer form of `old`.
+
+    Examples: 1996-03 for 1996-03-10, 0007099 for 000-7099, 5 for 2025-05, a masked text, or a text
+    without the final stop, which a list cell loses.
     """
     if isinstance(old, str) and new != old and new == mask_id_numbers(old):
         return True
@@ -431,7 +453,7 @@ def _is_vaguer_text(field: Field[Any, Any], new: Any, old: Any) -> bool:
 
 
 def _is_same_name(field: str, new: str, old: str) -> bool:
-    """Whether it names the stored unit or place less exactly: 镇政府 for 镇政府会议室."""
+    """Whether `new` names the stored unit or place less exactly: 镇政府 for 镇政府会议室."""
     short, whole = (OWN_TOWN.sub("", text) for text in (new.removesuffix("等"), old))
     if short == whole or (OWN_TOWN.match(new) and TOWN_NAME.sub("", old) == short):
         return True
@@ -441,7 +463,7 @@ def _is_same_name(field: str, new: str, old: str) -> bool:
 
 
 def _is_part_of_post(new: str, old: str) -> bool:
-    """Whether it is only the workplace or only the office. 镇长 is no part of 副镇长."""
+    """Whether `new` is only the workplace or the job title in `old`; 镇长 is not in 副镇长."""
     if OWN_TOWN.sub("", old) == new or (old.startswith(new) and WORKPLACE.search(new)):
         return True
     office, whole = (BRANCH_SECRETARY.sub("支书", text) for text in (new.removeprefix("村"), old))
@@ -449,7 +471,7 @@ def _is_part_of_post(new: str, old: str) -> bool:
 
 
 def _is_state_for_text(new: str, old: str) -> bool:
-    """Whether a bare state, such as 已解决, stands against the words of a reply."""
+    """Whether `new` is a bare status word, such as 已解决, and `old` a longer reply text."""
     word = plain_cell(new)
     is_state = any(word in choice_words(choices) for choices in ("Result", "ResultClass"))
     is_sentence = new.endswith("。")

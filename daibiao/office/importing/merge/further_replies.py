@@ -38,14 +38,14 @@ class FurtherReplies:
 
     @cached_property
     def _rounds(self) -> dict[int | None, list[Round]]:
-        """By suggestion: the stored rounds, and those that this import adds."""
+        """The further rounds of handling by suggestion id, stored or added by this import."""
         rounds: dict[int | None, list[Round]] = defaultdict(list)
         for row in Round.objects.filter(suggestion__township=self.context.township):
             rounds[row.suggestion_id].append(row)
         return rounds
 
     def split_off(self, drafts: Iterable[RowDraft]) -> None:
-        """Move what matched drafts say of another round out of their rows, before the merge."""
+        """Before merging, move a later reply in a suggestion's draft into a further round."""
         for draft in drafts:
             if isinstance(draft.known, Suggestion) and draft.known.replied_on and not draft.twin:
                 self._split(draft, draft.row, draft.known)
@@ -81,7 +81,10 @@ class FurtherReplies:
         return bool(_AGAIN.search(self.context.headings.get("replied_on", "")))
 
     def _ask(self, draft: RowDraft, paper: Suggestion, latest: Any) -> str:
-        """Return whether the row's day is of a further reply or a correction; "" if unanswered."""
+        """Return the choice made: the row's reply date is a further reply or a correction.
+
+        If the clerk must choose and has not yet, add the question to the draft and return "".
+        """
         day, has_rounds = vars(draft.row)["replied_on"], self._rounds[self.context.uid(paper)]
         if day == latest:
             return FURTHER_REPLY
@@ -100,7 +103,10 @@ class FurtherReplies:
 
 
 def _has_earlier_outcome(row: Any, paper: Any, replies: list[Any]) -> bool:
-    """An export also has the first reply's day, but with the latest outcome."""
+    """Return whether the row gives the outcome of an earlier round than the latest.
+
+    The date alone does not show it: an export has the first reply's day with the latest outcome.
+    """
     if row.replied_on in replies[1:]:
         return True
     if row.result_class and row.result_class == paper.first_result_class != paper.result_class:

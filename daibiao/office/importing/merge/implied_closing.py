@@ -11,9 +11,10 @@ from daibiao.records.matters.models.implied_days import CLOSING
 
 
 def follow_rating(draft: RowDraft) -> None:
-    """Let 办结日期 follow the reply and the rating of the draft's record, once it is merged.
+    """Update a merged suggestion's 办结日期 from its reply and its satisfaction rating.
 
-    A stored record follows only what the line changes, and a day that somebody gave stays.
+    A stored suggestion is updated only for what the row changes, and a date that somebody entered
+    stays.
     """
     paper: Any = draft.target
     if not draft.leaves_closing_open:

@@ -26,7 +26,7 @@ _PRIVATE = ("phone", "id_number")
 def compare_drafts(
     context: ImportContext, first: tuple[ImportLine, RowDraft], later: tuple[ImportLine, RowDraft]
 ) -> tuple[list[str], list[str]]:
-    """Return the fields to which both give different values, and those only `later` gives."""
+    """Return the fields in which two drafts conflict, and those that only `later` fills."""
     conflicts, additions = [], []
     for field in _compared_fields(type(later[1].row)):
         old, new = (_value(context, draft.row, field) for _, draft in (first, later))
@@ -53,7 +53,7 @@ def join_drafts(
     *,
     later_wins: bool,
 ) -> bool:
-    """Give `later` and the `open_drafts` the values of both; return whether any draft changed."""
+    """Give `later` and `open_drafts` the merged values of both rows; return whether any changed."""
     everyone, is_changed = (*open_drafts, later), False
     divide_total(first, later)
     for field in _compared_fields(type(later.row)):
@@ -116,7 +116,7 @@ def _value(context: ImportContext, row: Model, field: Field[Any, Any]) -> Any:
 
 
 def _is_stated(line: ImportLine, field: Field[Any, Any], value: Any) -> bool:
-    """Whether the line gives the value: 整改中 is a field's default, and written all the same."""
+    """Whether the row itself gives the value; a default such as 整改中 counts if written."""
     if value in (None, ""):
         return False
     is_written = any(name.rpartition("__")[2] == field.name for name in line.values)

@@ -23,7 +23,10 @@ _DEPENDENT_TABLES: dict[str, tuple[type[Model], ...]] = {
 
 @dataclass(frozen=True)
 class MissingRecord:
-    """A record that left a sheet. `question` identifies it in answers; `void`: it is withdrawn."""
+    """An imported record that its sheet no longer lists.
+
+    `question` is the key of the clerk's reply about it; `void` is whether the import voids it.
+    """
 
     question: str
     record: str
@@ -33,7 +36,7 @@ class MissingRecord:
 def find_missing(
     merge: MergeState, origins: Collection[ImportedSheet], register: str, *, dependents: bool
 ) -> Iterator[tuple[Model, int]]:
-    """Yield the origins' records of a register that no line matched, each with its former line."""
+    """Yield (record, former row number) for records of the `origins` sheets that no row matches."""
     more = _DEPENDENT_TABLES.get(BY_CODE[register].slug, ())
     for table in (
         *(t for t in more if dependents or t is GroupRole),

@@ -32,10 +32,10 @@ class SuggestionNumbers:
         return holders
 
     def check(self, drafts: Iterable[RowDraft]) -> None:
-        """Warn of each number that another table gave to another suggestion.
+        """Warn on each draft whose 建议号 another table already gave to another suggestion.
 
-        A stored suggestion does not take such a number. A new one does, since each session may
-        begin at 1.
+        A stored suggestion keeps its old number. A new one takes the duplicate, since each session
+        may begin at 1.
         """
         for draft in drafts:
             row: Any = draft.row

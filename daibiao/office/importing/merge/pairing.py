@@ -68,7 +68,7 @@ class ImportedSheet(NamedTuple):
 
 @dataclass
 class DraftPairings:
-    """Drafts paired with primary keys, and the earlier versions of each sheet."""
+    """Drafts with the ids of the records they correct, and each sheet's earlier versions."""
 
     certain: list[tuple[RowDraft, int]] = field(default_factory=list)
     unsure: list[tuple[RowDraft, int]] = field(default_factory=list)
@@ -81,7 +81,7 @@ def correction_key(row: Model, source: LineAddress) -> tuple[Any, ...]:
 
 
 def main_table(register: Register) -> type[Model]:
-    """Return the table that holds the identity and the standing of a register's records."""
+    """Return the model that holds a register's identifying fields and `standing` status."""
     return Event if register.event_kind else register.model
 
 
@@ -158,7 +158,7 @@ class PairFinder:
         self._present: dict[type[Model], set[int]] = defaultdict(set)
 
     def add(self, slug: str, drafts: Sequence[RowDraft], records: AgreeingRecords) -> None:
-        """Take note of the drafts made from one line of the register `slug`."""
+        """Collect one spreadsheet row's drafts, as matches of stored records or as new rows."""
         register = BY_SLUG[slug]
         for at, draft in enumerate(drafts):
             table = type(draft.row)
@@ -227,7 +227,10 @@ def _values(row: Model) -> Values:
 
 @dataclass
 class _SheetMatch:
-    """One table's rows in one sheet. `matched` are records found here, `present` in any sheet."""
+    """The pairing of one sheet's rows with the stored records of one model.
+
+    `matched` are the ids of records found in this sheet, `present` of those found in any sheet.
+    """
 
     imported: _Imported
     name: SheetId
@@ -257,7 +260,7 @@ class _SheetMatch:
         self._choose_questions([(old, row) for old, row in loose if old.ref in askable])
 
     def gave_before(self, keys: Iterable[int]) -> bool:
-        """Whether a sheet of this name and file has given one of these records."""
+        """Whether an earlier import of this file and sheet name gave one of these records."""
         origins = self.imported.origins.items()
         return any(one[1:] == self.name and not own.isdisjoint(keys) for one, own in origins)
 
@@ -266,7 +269,7 @@ class _SheetMatch:
         return [row for row in self.new.values() if row.ref not in paired]
 
     def _pair_by_line(self, origin: ImportedSheet) -> None:
-        """The same bytes read differently: a line that gave one record still gives that record."""
+        """Pair drafts with records by row number, when an identical file is read differently."""
         records, rows = defaultdict[int, set[int]](set), defaultdict[int, list[RowDraft]](list)
         for row in self._unpaired():
             rows[row.ref.source.line].append(row.ref)
@@ -282,7 +285,7 @@ class _SheetMatch:
     def _pair_by_content(
         self, gone: set[int], origins: dict[ImportedSheet, set[int]]
     ) -> list[tuple[RecordVersion, RecordVersion]]:
-        """Note the certain pairs and return the looser ones."""
+        """Pair new rows with removed records; store the sure pairs and return the doubtful."""
         imported = self.imported
         missing = list(imported.versions(gone))
         unchanged = (
@@ -342,7 +345,7 @@ class _SheetMatch:
         return "facts" if register.slug == "disputes" else register.title.rpartition("__")[2]
 
     def _is_one_matter(self, old: RecordVersion, row: RecordVersion) -> bool:
-        """Return whether likeness alone suggests one record. Visits and meetings recur."""
+        """Return whether similarity alone shows one record; stricter for recurring visits."""
         if not shares_subject(old, row, self._subject) or likeness(old, row) < MIN_LIKENESS:
             return False
         if len({tuple(NUMERALS.findall(str(v.key[self._subject]))) for v in (old, row)}) > 1:
@@ -367,7 +370,7 @@ class _SheetMatch:
         )
 
     def _choose_questions(self, loose: list[tuple[RecordVersion, RecordVersion]]) -> None:
-        """Note the likeliest records for each row, best first."""
+        """Add to `unsure` the likeliest records to ask about for each row, best first."""
         asked = Counter[RecordVersion]()
         for old, row in loose:
             asked[row] += 1

@@ -81,13 +81,16 @@ def further_reply_question(record: Model, stored: str, new: str) -> LineProblem:
 
 
 def other_wording(record: Model, new: str) -> LineProblem:
-    """Never asked: a row that was joined to a record in other words has this remembered."""
+    """Return the question that marks `new` as another wording of the record's text.
+
+    It is never shown. Its key lets later imports remember that the row was joined to the record.
+    """
     key = _key(record, "wording", new)
     return LineProblem(ProblemSeverity.REPAIRED, "edit_kept", "", choices=(SAME_MATTER,), key=key)
 
 
 def joined_wordings(ask: Ask, source: LineAddress, record: Model, row: Model) -> list[str]:
-    """Return the columns in whose words an earlier import of this row was joined to the record."""
+    """Return the text columns whose value in the row is a remembered rewording of the record."""
     names = WORDINGS & vars(record).keys()
     return [name for name in names if ask(source, other_wording(record, vars(row)[name]))]
 

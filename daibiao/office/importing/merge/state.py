@@ -15,12 +15,14 @@ from daibiao.office.parsing.lines import LineProblem
 
 @dataclass
 class MergeState:
-    """`lineage` has each sheet's earlier versions; a `revised` sheet is read by a changed plan.
+    """What a merge knows of earlier imports, by (file, sheet) of this upload.
 
+    `lineage` has each sheet's earlier versions; a `revised` sheet is read by a changed plan.
     `versions` are those of the lineage that have its file name or its columns, and `same_file`
     those that are this very file, or a version with exactly its headings.
-    `questions` hold lines back and are about the `undecided` records.
-    `seen` are the stored records that the upload matched.
+
+    `questions` keep rows from being written and are about the `undecided` records. `seen` are the
+    stored records that the upload matched.
     """
 
     baseline: Baseline
@@ -42,7 +44,7 @@ class MergeState:
         return next((origin for origin in origins if origin in self.versions[sheet]), None)
 
     def has_matched(self, sheet: SheetId, record: Model) -> bool:
-        """Return whether an earlier version of this sheet met the record already stored."""
+        """Return whether an earlier version of this sheet matched the record but did not add it."""
         if not (record.pk and self.versions[sheet]):
             return False
         notes = self.baseline.notes(type(record)).filter(row=record.pk).exclude(did=Did.ADDED)
@@ -50,7 +52,7 @@ class MergeState:
         return any(origin in self.versions[sheet] for origin in origins)
 
     def has_written(self, sheet: SheetId, record: Model) -> bool:
-        """Return whether an earlier version of this sheet gave the record, and did not hold it."""
+        """Return whether an earlier version of this sheet added, changed or matched the record."""
         if not (record.pk and self.lineage[sheet]):
             return False
         notes = self.baseline.notes(type(record)).filter(row=record.pk)
@@ -58,10 +60,10 @@ class MergeState:
         return any(origin in self.lineage[sheet] for origin in origins)
 
     def may_withdraw(self, sheet: SheetId, record: Model, column: str = "") -> bool:
-        """Return whether a changed plan may take back the record, or its value in `column`.
+        """Return whether a file that is read anew may remove the record, or empty `column`.
 
-        It may if the same file added the record or filled the empty column, and no other file
-        has stated the record since.
+        It may if its plan has changed, the same file added the record or filled the empty column,
+        and no other file has listed the record since.
         """
         if not (record.pk and sheet in self.revised):
             return False

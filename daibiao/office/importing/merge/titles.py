@@ -29,7 +29,7 @@ def adds_nothing(title: str, other: str) -> bool:
 
 
 def is_shortened(short: str, whole: str) -> bool:
-    """Whether one core is the other with up to half of it left out, in any order."""
+    """Whether the title `short` is `whole` with up to half of it left out, in any order."""
     if NUMERALS.findall(short) != NUMERALS.findall(whole):
         return False
     kept, every = (Counter(_PARTICLES.sub("", core)) for core in (short, whole))
@@ -37,7 +37,7 @@ def is_shortened(short: str, whole: str) -> bool:
 
 
 def is_reworded(one: str, other: str) -> bool:
-    """Whether two cores may name one matter. 一期 and 二期 do not."""
+    """Whether two titles, stripped by `title_core`, may name one matter; 一期 and 二期 do not."""
     short, long = sorted((one, other), key=len)
     if len(short) < MIN_PHRASE:
         return short == long
@@ -47,7 +47,7 @@ def is_reworded(one: str, other: str) -> bool:
 
 
 def are_alike(one: str, other: str, villages: VillageLookup) -> bool:
-    """Whether two titles may be about one thing. A village's name only tells them apart."""
+    """Whether two titles may be about the same thing; different villages in them rule it out."""
     named = [villages.named_in(text) for text in (one, other)]
     if all(named) and set(named[0]).isdisjoint(named[1]):
         return False

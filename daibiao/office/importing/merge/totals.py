@@ -14,10 +14,11 @@ PARTS = ("deputies", "residents")
 
 
 def settle_total(draft: RowDraft, merge: MergeState) -> tuple[str, ...]:
-    """Return the counts of the known record that the draft's total leaves as they are.
+    """Reconcile a training row's total head count with the stored deputies and residents.
 
-    A total is never added beside a stored part. If it contradicts the record, the draft gets a
-    question; taking the file's total then keeps the deputies and makes the rest residents.
+    Returns the count fields to leave unchanged: a total is never added beside a stored part. If it
+    contradicts the record, the draft gets a question; taking the file's total then keeps the
+    deputies and makes the rest residents.
     """
     row, known, total = draft.row, draft.known, draft.total
     if not (isinstance(row, Training) and isinstance(known, Training)):
@@ -53,7 +54,7 @@ def settle_total(draft: RowDraft, merge: MergeState) -> tuple[str, ...]:
 
 
 def divide_total(one: RowDraft, other: RowDraft) -> None:
-    """Take one draft's deputies out of the total that the other, for the same record, has."""
+    """Subtract one training draft's deputies from the other's total, leaving the residents."""
     for whole, part in ((one, other), (other, one)):
         if not (isinstance(whole.row, Training) and isinstance(part.row, Training)):
             return
@@ -65,7 +66,7 @@ def divide_total(one: RowDraft, other: RowDraft) -> None:
 def _divide_stored_total(
     draft: RowDraft, row: Training, known: Training, merge: MergeState
 ) -> None:
-    """Take the draft's deputies out of a total that an earlier table gave the residents."""
+    """Subtract the row's deputies from a total that an earlier import stored as `residents`."""
     deputies, total = row.deputies, known.residents
     if not (deputies and total) or row.residents is not None or known.deputies is not None:
         return
@@ -80,7 +81,7 @@ def _divide_stored_total(
 
 
 def _holds_total(known: Training, merge: MergeState) -> bool:
-    """Whether the record's residents come from a column of totals, by the plans of its imports."""
+    """Whether the training's `residents` count was imported from a column of total attendance."""
     if not known.pk or "residents" in merge.baseline.edits(Training).get(known.pk, {}):
         return False
     uses = set[str]()

@@ -99,7 +99,7 @@ class ImportedRow(SealingModel):
 
 
 class BookBytes(models.Model):
-    """The bytes of an imported workbook, once, whatever its name."""
+    """The compressed content of an imported workbook, stored once for each digest."""
 
     digest = models.CharField("摘要", max_length=64, unique=True)
     content = SealedBytes("内容（已压缩）")
@@ -112,7 +112,7 @@ class BookBytes(models.Model):
 
 
 class KeptBook(SealingModel):
-    """A workbook whose lines still wait for other data after a batch.
+    """An imported workbook that is kept because some rows refer to records not yet imported.
 
     `origin` is the batch that uploaded it, and `lines` are [sheet, register, row, written].
     `wrote`: this batch wrote rows from an earlier batch's workbook. The entries of the newest batch

@@ -58,7 +58,7 @@ FILE_ROUND = 0  # the preview of one corrected file; those of the whole upload c
 
 
 def _notable(figures: list[dict[str, str]]) -> list[dict[str, str]]:
-    """Return the first figure, then those that are not zero or have just moved; results first."""
+    """Return the first figure, then those not zero before or after; changes and results first."""
     rest = [one for one in figures[1:] if {one["value"], one["was"], one["before"]} != {"0"}]
     rest.sort(
         key=lambda one: (
@@ -178,12 +178,12 @@ class JobSheet(SealingModel):
 
     @property
     def only_adds_up(self) -> bool:
-        """Whether the sheet only holds totals: none of its lines is a row."""
+        """Whether the sheet holds only totals, and no records."""
         return self.why.startswith(ONLY_TOTALS)
 
     @property
     def offers(self) -> list[tuple[str, str]]:
-        """Code and name of each register that the sheet may be."""
+        """The (code, name) of each register to offer for an unrecognised sheet."""
         return [(code, BY_CODE[code].name) for code in self.nearest if code in BY_CODE]
 
     @property
@@ -202,17 +202,17 @@ class JobSheet(SealingModel):
 
     @property
     def replaced(self) -> int:
-        """How many stored values it replaces."""
+        """How many stored values importing this sheet would overwrite."""
         return int(self.summary.get("effect", {}).get("replaced", 0))
 
     @property
     def shown_figures(self) -> list[dict[str, str]]:
-        """The notable figures of its register's year, before and after the import."""
+        """The register's yearly figures to show in the preview: the first, and those not zero."""
         return _notable(self.figures)
 
     @property
     def main_figures(self) -> list[dict[str, str]]:
-        """The main figures of the year, zeros included, then the other notable ones."""
+        """The register's key yearly figures, zeros included, then its other non-zero figures."""
         main = [one for one in self.figures if one["code"].endswith(MAIN_FIGURE_SUFFIXES)]
         shown = self.shown_figures
         listed = (shown[0], *main, *shown) if shown else ()
@@ -228,7 +228,7 @@ class JobSheet(SealingModel):
 
     @property
     def unread_words(self) -> str:
-        """The columns of which nothing is stored."""
+        """A text that lists the columns of which nothing is stored, each with its cell count."""
         # every command loads the models, and only an import needs the readers
         from daibiao.office.parsing.lines import columns_not_stored  # noqa: PLC0415
 
@@ -237,7 +237,7 @@ class JobSheet(SealingModel):
 
 
 class JobRow(SealingModel):
-    """One line as it would be written; `rank` sorts those needing attention first.
+    """One row of an import preview; `rank` sorts those needing attention first.
 
     `cells` are [text, previous text] by the sheet's columns, and `more` the other changes as [name,
     before, after]. `alike` is the key of its first open question.
@@ -298,5 +298,5 @@ class JobQuestion(SealingModel):
 
     @property
     def is_backed(self) -> bool:
-        """Every row has a suggestion with evidence."""
+        """Whether every row that raises this question has a suggested reply with evidence."""
         return self.backed == self.rows

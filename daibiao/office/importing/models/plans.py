@@ -35,7 +35,7 @@ class ImportSource(SealingModel):
 
 
 class SavedPlan(SealingModel):
-    """A sheet's plan that a user edited. Of one `key` the newest applies, unless it is undone."""
+    """A user's edited plan for reading a sheet; of one `key` the newest not undone applies."""
 
     batch = models.ForeignKey("exchange.ImportBatch", on_delete=models.CASCADE, related_name="+")
     key = models.CharField("读法编号", max_length=32)
@@ -51,7 +51,7 @@ class SavedPlan(SealingModel):
 
 
 class CountyPlan(SealingModel):
-    """A plan that a county hands to its towns, without anything about particular rows."""
+    """A plan for reading a sheet that a county shares with its towns, without row edits."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.CASCADE)
     key = models.CharField("读法编号", max_length=32)

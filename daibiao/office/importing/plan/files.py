@@ -56,7 +56,7 @@ def _confirm_columns(plan: SheetPlan) -> None:
 
 
 def write_plan_file(plans: Iterable[SheetPlan], path: Path) -> None:
-    """Raises PlanError."""
+    """Write the import plans to a JSON file. Raises PlanError."""
     text = json.dumps({"version": 1, "sheets": dump_plans(plans)}, ensure_ascii=False, indent=1)
     try:
         path.write_text(text, encoding="utf-8")
@@ -65,7 +65,7 @@ def write_plan_file(plans: Iterable[SheetPlan], path: Path) -> None:
 
 
 def read_plan_file(path: Path) -> list[SheetPlan]:
-    """Return the plans of a file; all that they settle counts as the user's. Raises PlanError."""
+    """Return a JSON file's import plans, marked as confirmed by the user. Raises PlanError."""
     try:
         plans = _adapter().validate_json(path.read_text("utf-8-sig")).sheets
     except (OSError, UnicodeError) as error:

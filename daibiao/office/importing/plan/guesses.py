@@ -9,7 +9,7 @@ from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
 class GuessKind(StrEnum):
-    """The values are the codes of the questions."""
+    """What an import may have to assume about a table; the values are question codes."""
 
     OWNER = "table_unconfirmed"
     FOLDER = "guessed_owner"
@@ -54,15 +54,16 @@ class SettledBy(StrEnum):
 
 @dataclass
 class TableGuess:
-    """One assumption about a table, in one sentence.
+    """An assumption about a whole table, which is put to the clerk in one sentence.
 
-    The first of `choices` agrees with it. With `evidence`, which is other cells of the upload, it
-    is accepted along with all backed suggestions. While it is open, a guess that `holds` keeps
-    `rows` (all, if empty) from being written; any other is not applied. `subject` is the column,
-    field or register that it is about. An answer is remembered under `key`. `leaves_out` has the
-    rows that a choice keeps out of the import, and `opposites` the meaning of each word if a
-    yes/no column is to be read the other way round. `uses` has the use that a choice gives the
-    column. With `holds_values` the rows are written meanwhile, without that column's values.
+    The first of `choices` confirms it. With `evidence` from other cells of the upload, it is
+    confirmed when the clerk accepts all suggestions. Until answered, a guess that `holds` keeps
+    `rows` (all, if empty) from being written; any other is not applied. With `holds_values` the
+    rows are written meanwhile, without that column's values.
+
+    `subject` is the column, field or register concerned. The reply is remembered under `key`. By
+    choice, `leaves_out` has the rows kept out of the import and `uses` the column's use.
+    `opposites` has each word's meaning if a yes/no column is to be read the other way round.
     """
 
     kind: GuessKind
@@ -87,9 +88,10 @@ class TableGuess:
 
     @property
     def preselected(self) -> str:
-        """The choice that the grid shows until a user picks another; "" if one must be picked.
+        """The choice that the preview shows until a user picks one; "" if one must be picked.
 
-        A column goes to the remark unless something speaks for its field, or the rows need it.
+        A guessed column goes to the remark unless there is evidence for its field, or the rows need
+        it.
         """
         is_needed = self.holds or self.holds_values
         if self.kind is GuessKind.COLUMN and not (self.evidence or is_needed):
@@ -134,5 +136,5 @@ class TableGuess:
 
 
 def guess_key(*parts: object) -> str:
-    """Return a key that is the same wherever these parts are."""
+    """Return a short hash of the parts, which stays the same from one import to the next."""
     return hashlib.blake2b(repr(parts).encode(errors="replace"), digest_size=8).hexdigest()

@@ -88,12 +88,12 @@ class SentenceSplit(_Strict):
 
 @dataclass
 class RelatedPlan(_Strict):
-    """Another register that the table feeds, and with which of its rows.
+    """A second register that gets records from a table, and which `rows` give them.
 
     `log`: each row is an opinion and each day a reception; `visitor_log`: a row is also a visitor.
     `moved` and `copied`: the rows with one of `words` in `column`. `named`: those that fill the
-    field `name`, or an opinion's `content`.
-    `by_title`: sessions go to one register, other events to the other.
+    field `name`, or an opinion's `content`. `by_title`: sessions go to one register, other events
+    to the other.
     """
 
     register: str
@@ -116,7 +116,7 @@ class Fingerprint(_Strict):
 
 @dataclass
 class Override(_Strict):
-    """Another text for some rows of a field that has a constant."""
+    """A text that, in the listed rows, replaces the value set for a field in all rows."""
 
     field: str
     text: str
@@ -186,14 +186,17 @@ class TablePlan(_Strict):
 
     @property
     def has_columns(self) -> bool:
-        """Whether the sheet names the fields; the other layouts have fixed ones."""
+        """Whether the layout has columns to assign to fields; the others have fixed fields."""
         return self.layout in ("table", "sideways", "forms")
 
     def column(self, name: str) -> ColumnPlan | None:
         return next((column for column in self.columns if column.name == name), None)
 
     def set_uses(self, uses: Mapping[str, str]) -> None:
-        """Give columns a user's uses. A field moves from its column; amounts are added instead."""
+        """Assign columns to the fields or uses that a user chose, by column name.
+
+        A column that had such a field loses it, unless the field is an amount summed over columns.
+        """
         columns, code = self.columns, self.register or ""
         changed = [c for c in columns if uses.get(c.name, c.use) != c.use]
         new = {c.name: uses[first.name] for first in changed for c in columns if c.repeats(first)}
@@ -227,9 +230,10 @@ class PlanEdit(_Strict):
 
 @dataclass
 class SheetPlan(_Strict):
-    """The tables of a sheet. `digest` names the file's bytes; `key` stays across its versions.
+    """How a sheet is read: the plans of its tables, and the user's cell and row edits.
 
-    `rewrites` are the sheet-wide preparations that took effect, `disabled` those switched off.
+    `digest` is the file's hash; `key` stays the same across its versions. `rewrites` are the
+    sheet-wide preparations that took effect, `disabled` those switched off.
     """
 
     sheet: str

@@ -8,7 +8,10 @@ from daibiao.office.parsing.schemas import register_schema
 
 
 class PlausibleRange(NamedTuple):
-    """One value may not pass `most`. A whole column below `least` is probably in 万元."""
+    """The believable size of a number: no value may exceed `most`.
+
+    A whole column of amounts below `least` is probably in 万元.
+    """
 
     least: int
     most: int

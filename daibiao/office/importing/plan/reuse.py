@@ -35,7 +35,7 @@ class PlanFit(IntEnum):
 
 @dataclass(frozen=True)
 class ReusedPlan:
-    """A copy of a plan, moved onto the sheet. `given`: it was passed to this import."""
+    """An earlier plan's copy, fitted to this sheet; `given` if passed in, not remembered."""
 
     plan: SheetPlan
     fit: PlanFit
@@ -108,7 +108,10 @@ class _Index:
 
 
 def _find_row(anchor: list[int], rows: list[list[int]], near: int, share: float) -> int | None:
-    """Return the number of the row with most of the anchor's cells; of equal ones the nearest."""
+    """Return the number of the row that shares most cell hashes with `anchor`.
+
+    Ties go to the row closest to `near`. None if no row has at least `share` of the hashes.
+    """
     wanted = set(anchor) - {0}
     scores = ((len(wanted.intersection(row)), -abs(n - near), n) for n, row in enumerate(rows, 1))
     shared, _, number = max(scores, default=(0, 0, 0))
@@ -178,7 +181,7 @@ def _fit(table: TablePlan, index: _Index) -> PlanFit:
 def _relocate_edits(
     edits: list[PlanEdit], located: list[tuple[TablePlan, TablePlan]], index: _Index
 ) -> Iterator[PlanEdit]:
-    """Yield the edits whose row is still there; one whose cell was retyped since is dropped."""
+    """Yield the edits moved to their rows' new positions; drop those of since changed cells."""
     for edit in edits:
         share = MIN_SKIPPED_ROW_SHARE if edit.action == "skip" else MIN_ROW_SHARE
         if (row := _find_row(edit.anchor, index.rows, edit.row, share)) is None:

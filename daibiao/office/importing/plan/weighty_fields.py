@@ -45,7 +45,7 @@ _STATE_FIELDS = {
 
 @cache
 def weighty_fields(code: str) -> frozenset[str]:
-    """Return the fields of a register that move a figure, a state or secrecy."""
+    """Return a register's fields that affect a statistic, a status or confidentiality."""
     register = BY_CODE[code]
     return frozenset(
         column.field
@@ -57,14 +57,14 @@ def weighty_fields(code: str) -> frozenset[str]:
 
 
 def takes_several_columns(code: str, name: str) -> bool:
-    """Whether the field is an amount to be added up: of several columns, and over the rows."""
+    """Whether the field is an amount that may be summed, over several columns and over rows."""
     register = BY_CODE[code]
     is_money = any(c.field == name and c.kind is Kind.MONEY for c in register.columns)
     return is_money and name not in (_BALANCE, *register.import_hints.product_fields[1:])
 
 
 def decisive_fields(code: str) -> list[str]:
-    """Return the few fields on which a register's main figures rest."""
+    """Return the few fields from which a register's main statistics are computed."""
     register = BY_CODE[code]
     named = {register.day, register.state, *_DECISIVE_BY_SLUG.get(register.slug, ())}
     return [column.field for column in register.columns if column.field in named]
@@ -72,7 +72,7 @@ def decisive_fields(code: str) -> list[str]:
 
 @cache
 def may_stay_unknown(code: str, name: str) -> bool:
-    """Whether a row is the same record, in the same state, whatever this field turns out to be."""
+    """Whether a row may be written without this field, keeping its identity and status."""
     register, hints = BY_CODE[code], BY_CODE[code].import_hints
     column = next((column for column in register.columns if column.field == name), None)
     if column is None or column.required or column.kind not in _SINGLE_VALUES:
