@@ -57,7 +57,7 @@ _DONE_SINCE = re.compile(r"已(?!停|暂停)|复工")  # 原先没有修，现�
 
 
 def ask_about_contrary_words(line: ImportLine) -> None:
-    """Add a question for each thing that the line says and its other words deny."""
+    """Add a question where a row's remark contradicts its values: 已完工 beside 停工."""
     if line.standing is not LineStanding.CONFIRMED:
         return
     register = BY_CODE[line.register]
@@ -81,7 +81,7 @@ def notes_of(line: ImportLine) -> Iterator[tuple[str, str]]:
 
 
 def _is_open(line: ImportLine, name: str) -> bool:
-    """Whether the field has a value that nobody has answered for, and no question yet."""
+    """Whether the field has a value that the clerk did not supply, and no question yet."""
     asked = (p.field for p in line.problems if p.kind is not ProblemSeverity.REPAIRED)
     is_answered = line.values.origin(name) is FROM_ANSWER
     return line.values.get(name) is not None and not is_answered and name not in asked

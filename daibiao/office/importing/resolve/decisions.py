@@ -97,7 +97,7 @@ WHOLE_ROW = ""  # the cell of an answer that is about the row
 
 
 def all_rows_place(question: str) -> Place:
-    """The place of an answer that holds for every row with that question."""
+    """Return the (file, sheet, row, cell) key for a reply to all rows with that question."""
     return "", "", 0, question
 
 
@@ -107,10 +107,11 @@ EDIT_MARK = "edit"
 
 @dataclass(slots=True)
 class RowDecisions:
-    """``answers`` are by file, sheet, row and cell, or for every row with the same question.
+    """The clerk's replies to an import's questions, given now or remembered from earlier.
 
-    ``remembered`` are by the mark of a whole line. With ``shows_defaults`` a table is read as it
-    will be once a user confirms its grid.
+    `answers` are by file, sheet, row and cell, or for every row with the same question.
+    `remembered` are by the hash of a whole row. With `shows_defaults` a table is read as it will be
+    once a user confirms its preview.
     """
 
     accept: bool = False
@@ -150,7 +151,7 @@ class RowDecisions:
         return self._general.get(question_of(line.register, problem), "") if self._general else ""
 
     def choice(self, source: LineAddress, problem: LineProblem) -> str:
-        """Return which of its choices was picked for a question with a `key`, or ""."""
+        """Return the choice that the clerk picked for a question that has a `key`, or ""."""
         mark = f"choice:{problem.key}"
         in_row = self._choices.get(source, ())
         given = (self._general.get(problem.key), *in_row, self.remembered.get(mark))
@@ -165,7 +166,7 @@ class RowDecisions:
         self.fresh[f"choice:{problem.key}"] = answer
 
     def settle(self, guess: TableGuess, file: str, sheet: str, *, remember: bool = True) -> None:
-        """Give a guess about a table of that sheet its answer, if there is one."""
+        """Set `guess.answer` from the clerk's present or remembered reply, if there is one."""
         in_rows = (
             cells.get(guess.cell)
             for place, cells in self._rows.items()
@@ -190,14 +191,14 @@ class RowDecisions:
                 return
 
     def _answer_about_heading(self, guess: TableGuess) -> str:
-        """Return what this upload was told of the same heading in another register's table."""
+        """Return the clerk's choice for the same heading in another table of the upload, or ""."""
         if guess.kind is not GuessKind.UNDECIDED_COLUMN or not self._general:
             return ""
         given = (self._general.get(guess_key(guess.kind, code, guess.subject)) for code in BY_CODE)
         return next((answer for answer in given if answer and answer in guess.choices), "")
 
     def _answers_to_errors(self, line: ImportLine) -> dict[str, str]:
-        """Answers for all rows to what is wrong in this line, by field."""
+        """Return, by field, the replies given for all rows that apply to this row's errors."""
         wrong = (
             [p for p in line.problems if p.kind is ProblemSeverity.WRONG] if self._general else []
         )
@@ -293,7 +294,7 @@ def mark_of(line: ImportLine) -> str:
 
 
 def mark_of_cell(line: ImportLine, problem: LineProblem) -> str:
-    """Return a mark that outlasts changes to the row's other cells; empty if it has no identity."""
+    """Return a key for a reply about a cell that survives edits to other cells; "" if none."""
     register = BY_CODE[line.register]
     names = sorted(
         {*register.import_hints.identity, register.title, register.day} & line.values.keys()
@@ -344,7 +345,7 @@ _TOTAL_ATTENDED = "attended"
 
 
 def read_value(reply: str, line: ImportLine, problem: LineProblem) -> Any:
-    """The value that an answer names, read like a cell of its column; None if it cannot be."""
+    """Return the clerk's reply parsed like a cell of the asked column; None if unreadable."""
     kind = schemas_by_code()[line.register]
     column = kind.field(problem.field)
     if column is None:
@@ -367,7 +368,7 @@ def read_value(reply: str, line: ImportLine, problem: LineProblem) -> Any:
 
 
 def _replace_name(before: Any, decided: Any) -> Any:
-    """The value with the name that was decided; the other names of the cell stay."""
+    """Return the decided value; in a list of names, only the name like it is replaced."""
     if not isinstance(decided, Name) or type(before) is not tuple or len(before) < MIN_NAMES:
         return decided
     alike = [name for name in before if isinstance(name, Name) and _are_near(name, decided)]
@@ -386,7 +387,7 @@ def _are_near(name: Name, other: Name) -> bool:
 
 
 def apply_decision(line: ImportLine, problem: LineProblem, decision: RowDecision) -> None:
-    """Put what was decided into the line."""
+    """Change a parsed row's value or status as the clerk decided for one of its questions."""
     if problem.group and decision.way is not DecisionKind.SET:
         if decision.way is DecisionKind.KEEP:
             line.values.take_back(problem.field)

@@ -25,7 +25,7 @@ _CONFIDENTIAL = "（保密）"
 
 @dataclass(frozen=True)
 class ValueChange:
-    """One value of a known record, in words. `replaces`: what was stored is lost."""
+    """One changed value of a record, as preview text; `replaces` if the old value is lost."""
 
     row: int
     record: str
@@ -40,7 +40,7 @@ class ValueChange:
 
 @dataclass
 class ChangeEffect:
-    """The numbers of values that are `replaced` and `filled` in, and the first of each kind.
+    """How many stored values an imported table replaces and fills in, with the first of each.
 
     `additions` names the first new records.
     """
@@ -52,13 +52,13 @@ class ChangeEffect:
     additions: list[str] = field(default_factory=list)
 
     def add_record(self, drafts: Sequence[RowDraft]) -> None:
-        """Name the record of a new line, unless the line only adds to a stored one."""
+        """Add a row's new record to `additions`, unless the row only extends a stored one."""
         if len(self.additions) < MAX_LISTED_ADDITIONS and drafts and drafts[0].did is Did.ADDED:
             record = str(drafts[0].target)[:MAX_SHOWN]
             self.additions.append(f"第{drafts[0].source.line}行 {record}")
 
     def add(self, drafts: Sequence[RowDraft]) -> None:
-        """Count the changes of one line's settled drafts."""
+        """Count and list the changes that one row's merged drafts make to existing records."""
         for change in list_changes(drafts):
             self.add_change(change)
 
@@ -73,7 +73,7 @@ class ChangeEffect:
 
 
 def name_addition(drafts: Sequence[RowDraft], model: type[Model]) -> str:
-    """Return what one line adds to a stored record of `model`, such as 小组成员, or ""."""
+    """Return the kind of thing that a row adds to a stored record, such as 小组成员, or ""."""
     own = [draft for draft in drafts if type(draft.row) is model]
     if not own or any(draft.target._state.adding for draft in (drafts[0], *own)):
         return ""
@@ -82,7 +82,7 @@ def name_addition(drafts: Sequence[RowDraft], model: type[Model]) -> str:
 
 
 def is_published_by(draft: RowDraft, register: Register) -> bool:
-    """Whether a settled draft gives its record a day of publication that it did not have."""
+    """Whether a merged draft gives its record a publication date that it did not have."""
     if not isinstance(draft.target, register.model):
         return False
     names = (column.field for column in register.columns if column.import_hints.publishes)
@@ -91,7 +91,7 @@ def is_published_by(draft: RowDraft, register: Register) -> bool:
 
 
 def list_changes(drafts: Sequence[RowDraft]) -> Iterator[ValueChange]:
-    """Yield what one line's settled drafts change in records that were there before it."""
+    """Yield each change that one row's merged drafts make to existing records."""
     for draft in drafts:
         if not (draft.before or draft.other_changes) or draft.is_disputed:
             continue
@@ -103,7 +103,7 @@ def list_changes(drafts: Sequence[RowDraft]) -> Iterator[ValueChange]:
 
 
 def _only_makes_way(draft: RowDraft) -> bool:
-    """Return whether a membership ends because its deputy moves, which is said in words."""
+    """Return whether the draft only ends a membership for a move listed in `other_changes`."""
     return isinstance(draft.row, GroupRole) and bool(draft.other_changes)
 
 

@@ -29,7 +29,11 @@ _NOTICES = ("usual", "read_as", "shared")  # a question about the field says the
 
 
 def ask_about_guesses(line: ImportLine, headings: Mapping[str, str]) -> None:
-    """Add a question for each such value; `headings` are the table's own, by field."""
+    """Add a question for each guessed value that affects a statistic, a status or secrecy.
+
+    A value is guessed if it is assumed or read from part of a cell. `headings` are the table's
+    column headings, by field.
+    """
     if line.standing is not LineStanding.CONFIRMED:
         return
     asked = {
@@ -72,7 +76,7 @@ def _is_unasked(line: ImportLine, name: str) -> bool:
 
 
 def describe_effect(code: str, name: str, value: Any) -> str:
-    """Return what a value does, in the words of a button."""
+    """Return the button label for giving a field this value, such as 已完工 or 留空."""
     if name == _PROGRESS:
         return _PROGRESS_EFFECTS.get(value) or f"{value}%"
     return LEFT_EMPTY if value is None else format_suggestion(code, name, value)

@@ -76,7 +76,7 @@ TOTAL_ATTENDED = "attended"
 
 
 def is_a_detail(line: ImportLine, problem: LineProblem) -> bool:
-    """Whether no answer to a doubtful cell would be stored or counted: 满意：举手."""
+    """Whether a doubtful cell (满意：举手) needs no reply, as it would not be stored or counted."""
     if problem.kind is not ProblemSeverity.DOUBTFUL:
         return False
     register = BY_CODE[line.register]
@@ -90,13 +90,13 @@ def is_a_detail(line: ImportLine, problem: LineProblem) -> bool:
 
 
 def holds_only_its_value(line: ImportLine, problem: LineProblem) -> bool:
-    """Whether the question is about one cell, without which the record is certain."""
+    """Whether the row can be written while this question is open, with one field left empty."""
     is_about_cell = problem.code in _ABOUT_ONE_VALUE or bool(problem.group)
     return is_about_cell and may_stay_unknown(line.register, problem.field)
 
 
 def _leave_unknown(line: ImportLine, problem: LineProblem) -> None:
-    """Empty the doubted field; what its cell says goes to the remark."""
+    """Empty the field that an open question is about, and put its cell's text in the remark."""
     if problem.group:
         line.values.take_back(problem.field)
         return
@@ -119,7 +119,7 @@ def _say_who_takes_the_rest(line: ImportLine) -> None:
 
 
 def _note_residents(line: ImportLine, problem: LineProblem, decision: RowDecision) -> None:
-    """Those of a logged training who are answered to be no deputies were trained all the same."""
+    """Count as residents a logged training's attendees who, the clerk says, are not deputies."""
     if problem.code in ABOUT_TOTAL and decision.way in (DecisionKind.TAKE, DecisionKind.SET):
         total = line.values.get(problem.field) or 0
         deputies = decision.value if isinstance(decision.value, int) else 0
@@ -127,7 +127,7 @@ def _note_residents(line: ImportLine, problem: LineProblem, decision: RowDecisio
 
 
 def _keep_words_of_state(line: ImportLine, problem: LineProblem) -> None:
-    """An answer gives 已安装路灯40盏 its class; the words themselves go to the remark."""
+    """Keep a long status cell (已安装路灯40盏) in the remark when the clerk picks its status."""
     register, words = BY_CODE[line.register], problem.written
     if problem.field != register.state or len(words) <= MAX_SINGLE_WORD_LENGTH:
         return
@@ -148,10 +148,11 @@ def move_to_remark(line: ImportLine, problem: LineProblem) -> LineProblem:
 
 @dataclass(slots=True)
 class ExaminedLine:
-    """``state`` is None until the drafts have been compared with what is stored.
+    """A parsed row with its questions and its draft records.
 
-    ``lost``: somebody or something that the line names is not known. ``recalled``: the
-    meanings of words that earlier imports supplied, in words.
+    `state` is None until the drafts have been compared with what is stored. `lost`: the row names a
+    person or thing that is not known. `recalled` describes the meanings of words that were taken
+    from earlier imports.
     """
 
     line: ImportLine
@@ -242,14 +243,14 @@ class LineExaminer:
         return examined
 
     def build_apart(self, examined: ExaminedLine, taken: Collection[int | None]) -> list[RowDraft]:
-        """Return new drafts for a line that is none of the records with the `taken` ids."""
+        """Build a row's drafts again, so that they match none of the records with `taken` ids."""
         resolved, _ = resolve(self.context, examined.line, examined.source)
         resolved.taken = taken
         return build(resolved)
 
     @contextmanager
     def _deriving_values(self, line: ImportLine, asked: Collection[str]) -> Iterator[None]:
-        """Fill in what follows from an answered day: a home with a day of opening is built."""
+        """Afterwards fill in what a date set from a reply implies: an opened home is built."""
         fields = map(schemas_by_code()[line.register].field, asked)
         if not any(field and field.kind is Kind.DATE for field in fields):
             yield
@@ -299,7 +300,7 @@ class LineExaminer:
         return resolved
 
     def _waive_known_day(self, line: ImportLine, resolved: ResolvedLine) -> None:
-        """An empty day is no question where the rest of the line gives one matter of the year."""
+        """Drop the question about a missing date if the row matches one record of this year."""
         register = BY_CODE[line.register]
         rest = [p for p in line.problems if (p.code, p.field) != ("missing_date", register.day)]
         if len(rest) == len(line.problems) or register.slug not in ONE_OFF:
@@ -310,7 +311,7 @@ class LineExaminer:
             line.problems = rest
 
     def _waive_stored_assumptions(self, line: ImportLine, resolved: ResolvedLine) -> None:
-        """What the line's stored record already says is no assumption: that it was voted for."""
+        """Drop the questions about assumed values that the row's stored record already has."""
         assumed = [problem for problem in line.problems if problem.code == ASSUMED]
         if not assumed or resolved.register not in NAMED_ONCE_A_YEAR:
             return
@@ -354,12 +355,12 @@ class LineExaminer:
 
 
 def _repaired_fields(asked: list[LineProblem]) -> set[str]:
-    """Fields about which the look-up knows better than the cell alone."""
+    """Return the fields that looking up names has corrected, so that they need no question."""
     return {problem.field for problem in asked if problem.kind is ProblemSeverity.REPAIRED}
 
 
 def _compares_days(line: ImportLine, problem: LineProblem) -> bool:
-    """Whether the question is about a readable date, which only another date can contradict."""
+    """Whether the question is about a valid date that conflicts with another date."""
     column = schemas_by_code()[line.register].field(problem.field)
     return column is not None and column.kind is Kind.DATE and problem.code not in MESSAGES
 

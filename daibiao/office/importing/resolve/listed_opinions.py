@@ -9,7 +9,7 @@ from daibiao.office.parsing.values import as_text, first_of
 
 
 def follow_stored_opinions(context: ImportContext, line: ImportLine) -> None:
-    """Read the cell as it is already stored, whole or in parts; then nothing is left to ask."""
+    """Split a cell into opinions or keep it whole, as already stored, and drop that question."""
     listed = line.facts[LISTED_OPINIONS]
     day = first_of(line.values.get("received_on"))
     for contents in ((listed.whole,), listed.items):

@@ -13,7 +13,7 @@ REMARKS = ("remark", "event__remark")
 
 @dataclass(slots=True)
 class LookupResult:
-    """The values found and problems raised; `lost` and `unmatched` hold text for the remark."""
+    """The result of looking up a row's names; `lost` and `unmatched` texts go to the remark."""
 
     context: ImportContext
     line: ImportLine

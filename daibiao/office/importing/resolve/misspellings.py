@@ -8,7 +8,7 @@ from daibiao.text.proofreading.language.confusables import (
 
 
 def is_another_name(written: str, known: str) -> bool:
-    """Whether one character is replaced by one that neither sounds nor looks like it."""
+    """Whether two names differ in just one character, unlike in sound and shape, so no typo."""
     if len(written) != len(known):
         return False
     differing = [(a, b) for a, b in zip(written, known, strict=True) if a != b]

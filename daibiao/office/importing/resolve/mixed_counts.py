@@ -28,7 +28,7 @@ _RECEPTION_COUNTS = {
 
 
 def read_reception_counts(line: ImportLine) -> None:
-    """Take a count without a column from the one clause that states it: 接待群众6人."""
+    """Fill a reception's counts that have no column from its remark: 接待群众6人."""
     if BY_CODE[line.register].slug != "receptions":
         return
     clauses = [clause for _, text in notes_of(line) for clause in _CLAUSE_END.split(text)]
@@ -39,7 +39,10 @@ def read_reception_counts(line: ImportLine) -> None:
 
 
 def sort_out_deputies(line: ImportLine) -> None:
-    """Replace a total with its deputies: 其中代表6人, 含群众37人, or a listed deputy 请假."""
+    """Reduce an event row's head count to the deputies who came, where the row's text tells.
+
+    Examples: 其中代表6人, 含群众37人, or a listed deputy who 请假.
+    """
     register = BY_CODE[line.register]
     name = register.head_count_field
     total = line.values.get(name)
@@ -72,7 +75,7 @@ def sort_out_deputies(line: ImportLine) -> None:
 
 
 def _divide_total(line: ImportLine) -> None:
-    """Divide a training's total by its remark, if no cell does: 26 with 含群众20人."""
+    """Split a training's total by its remark (26 with 含群众20人), unless cells give the parts."""
     total = line.values.get("attended")
     parts = [name for name in ("deputies", RESIDENTS) if line.values.get(name) is not None]
     is_divided = len(parts) > 1 or any(name in line.columns for name in parts)
@@ -88,7 +91,7 @@ def _divide_total(line: ImportLine) -> None:
 
 
 def _stated_deputies(total: int, participants: str, remark: str) -> int | None:
-    """Return the deputies of `total`; None unless every count beside it is understood."""
+    """Return how many of `total` were deputies by the texts; None unless every count is clear."""
     listed, noted = (
         [clause for clause in _CLAUSE_END.split(text) if _COUNTED.search(clause)]
         for text in (participants, remark)
@@ -105,9 +108,10 @@ def _stated_deputies(total: int, participants: str, remark: str) -> int | None:
 
 
 def _move_to_leaves(line: ImportLine, register: Register) -> int | None:
-    """Put those whom the remark excuses on the line's roll as on leave, if it has a roll.
+    """Mark as on leave the people whom the remark excuses (请假), if the row lists attendees.
 
-    Returns how many stay, if the line's count was that of a list which named one of them.
+    Returns the reduced head count if the row's count was that of its list and included one of them;
+    otherwise None.
     """
     names = line.facts.get(ATTENDEES, ())
     remark = as_text(line.values.get("remark") or line.values.get("event__remark"))

@@ -45,9 +45,9 @@ _TAKES_PLACE = frozenset({"heard_on", "held_on", "visited_on"})
 def resolve(
     context: ImportContext, line: ImportLine, source: LineAddress, *, by_name: bool = False
 ) -> tuple[ResolvedLine, list[LineProblem]]:
-    """The line with its references looked up, and the questions that this raised.
+    """Return the row with its people, villages, homes and units looked up, and any questions.
 
-    ``by_name``: whoever it names is taken for a deputy, for there is no roster yet.
+    With `by_name` every person named is accepted as a deputy, because there is no roster yet.
     """
     register, columns, remark = reference_columns(line.register)
     by_name, slug = by_name or context.takes_names, register.slug
@@ -78,7 +78,10 @@ def resolve(
 
 
 def _standing(register: Register, line: ImportLine) -> Standing:
-    """The standing of the rows; only what takes place on a day can be put off."""
+    """Return the status, such as confirmed or cancelled, with which a row is stored.
+
+    Only what takes place on a day can be postponed; any other postponed row is stored as confirmed.
+    """
     takes_place = register.event_kind or register.day in _TAKES_PLACE
     takes_longer = line.standing is LineStanding.POSTPONED and not takes_place
     return Standing.CONFIRMED if takes_longer else STANDINGS[line.standing]
@@ -92,7 +95,7 @@ def _check_event(lookup: LookupResult) -> None:
 
 
 def _ask_about_future_date(lookup: LookupResult, register: Register) -> None:
-    """Nothing is received or visited ahead of time: mostly the import was given the wrong year."""
+    """Add a question if the row is dated in the future; usually the import's year is wrong."""
     day = first_of(lookup.values.get(register.day))
     if day is None or day <= lookup.context.today or register.is_roll:
         return

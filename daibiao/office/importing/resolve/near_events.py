@@ -41,7 +41,7 @@ class NearEvents:
         return stored
 
     def find(self, event: Event, source: LineAddress) -> Iterator[Event]:
-        """Yield those that no row of the sheet is: stored ones, then new ones of other sheets."""
+        """Yield the events that `event` may duplicate, less those its sheet has matched."""
         day = value_as_known(event, "held_on") or YearOnly.of(self._context.year)
         for kind in _kinds_like(event.kind):
             for on, stored in self._stored[kind].near(day):
@@ -99,7 +99,7 @@ class NearEvents:
         return share_characters(*places) or bool(self._villages(event) & self._villages(stored))
 
     def _are_far_apart(self, one: Event, other: Event) -> bool:
-        """Whether they were held at two homes, or in two villages."""
+        """Whether two events were held at different homes, or in different villages."""
         if one.home and other.home:
             return one.home != other.home
         first, second = self._villages(one), self._villages(other)
@@ -125,7 +125,7 @@ def _kinds_like(kind: str) -> tuple[str, ...]:
 
 
 def _may_be_one_meeting(event: Event, day: date, stored: Event, on: date) -> bool:
-    """Meetings differ by their numbers; on another day only an equal number says anything."""
+    """Whether two meetings may be the same; on different days their numbers must be equal."""
     if is_renumbered(event.title, stored.title):
         return False
     number = session_number(event.title)

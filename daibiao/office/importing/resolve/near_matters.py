@@ -63,7 +63,7 @@ class _Matter(NamedTuple):
 
 @dataclass
 class NearMatters:
-    """Remembers the matters of one import and the stored ones, by day and people."""
+    """Asks whether a new opinion, dispute, event or deputy duplicates a known one."""
 
     context: ImportContext
     merge: MergeState
@@ -81,9 +81,10 @@ class NearMatters:
         self._disputes = defaultdict[Any, list[tuple[str, _Matter]]](list)  # with parties, by day
 
     def check(self, lines: Sequence[ExaminedLine], settle: Settle) -> None:
-        """Ask about the settled lines whose new record repeats one of another sheet.
+        """Add a question to each row whose new record resembles one stored or on another sheet.
 
-        A line that a user has joined to a stored record goes through `settle` again.
+        If the clerk has joined a row to a stored record, `settle` merges its drafts with that
+        record.
         """
         for examined in lines:
             for draft in examined.drafts:
@@ -113,9 +114,9 @@ class NearMatters:
                 return
 
     def _check_event(self, examined: ExaminedLine, event: Event, settle: Settle | None) -> None:
-        """Ask about the known events that a new one may be, until one is or none is left.
+        """Ask, for each similar known event in turn, whether the new event is the same one.
 
-        Without `settle` joining is not offered: a line of several events is no one record.
+        Without `settle` merging the two is not offered, as for a row of several events.
         """
         if event.pk or not BY_CODE[examined.line.register].event_kind:
             return  # an attendance list only mentions its event
@@ -178,9 +179,10 @@ class NearMatters:
         of_day.append((people, known[-1]))
 
     def _unmatched(self, row: Model, text: str) -> Iterator[_Matter]:
-        """Yield the stored matters of that day which share a person, and that no row has matched.
+        """Yield the unmatched stored opinions or disputes that share the row's day and a person.
 
-        Two books may tell one matter without a word in common, and list its parties in any order.
+        Two ledgers may describe one matter without a word in common, and list its parties in any
+        order.
         """
         table = type(row)
         day, people, wording = FIELDS[table]
@@ -195,7 +197,7 @@ class NearMatters:
                     yield _Matter(words, _STORED, stored.pk)
 
     def _partly_known(self, row: Model, text: str) -> Iterator[_Matter]:
-        """Yield the stored matters that it may be, whose day or people are given less exactly."""
+        """Yield similar stored opinions or disputes, where one side has a vaguer day or name."""
         table = type(row)
         every, partial = self._newest[table]
         if not every:
@@ -225,7 +227,7 @@ class NearMatters:
                 yield _Matter(words, _STORED, stored.pk)
 
     def _join(self, examined: ExaminedLine, stored: Model, wording: str) -> list[RowDraft]:
-        """Turn the line's drafts to the stored record, whose own `wording` stays."""
+        """Make the row's drafts update the stored record, except its text field `wording`."""
         for draft in examined.drafts:
             row: Any = draft.row
             if type(row) is type(stored):
@@ -263,7 +265,7 @@ class NearMatters:
                     self._by_person.setdefault((table, name), []).append(row)
 
     def _is_elsewhere(self, matter: _Matter, draft: RowDraft) -> bool:
-        """Return whether it is from another sheet; earlier versions are the merge's concern."""
+        """Return whether a known record came from no version of the draft's sheet."""
         sheet = draft.source.file, draft.source.sheet
         if isinstance(matter.source, LineAddress):
             return matter.source[:2] != sheet
@@ -279,9 +281,10 @@ class NearMatters:
         other: _Matter,
         shown: tuple[str, str] | None = None,
     ) -> str:
-        """Return a user's answer. A line that waits, or is not to be written, loses its drafts.
+        """Ask whether the row and `other` are one record; return the clerk's choice or "".
 
-        The question names the row and the record as `shown`, or else by their texts.
+        A row that is unanswered, or is not to be written, loses its drafts. The question names the
+        row and the record as `shown`, or else by their texts.
         """
         new, old = shown or (text[:MAX_SHOWN], other.text[:MAX_SHOWN])
         problem = LineProblem(
@@ -320,7 +323,7 @@ def _may_be_one_person(new: Person, stored: Person) -> bool:
 
 
 def _is_summary(matter: Model) -> bool:
-    """Whether it gives a named person and only a month; such a list rewords matters freely."""
+    """Whether a matter has a named person but only a month, as in lists that reword freely."""
     day, people, _ = (value_as_known(matter, name) for name in FIELDS[type(matter)])
     return is_month_only(day) and may_be_a_name(people)
 

@@ -39,11 +39,12 @@ from daibiao.records.catalogue import BY_CODE, BY_SLUG
 
 @dataclass(slots=True)
 class PageState:
-    """One page of one file, with its verdict.
+    """The rows that one table gives one register during an import, and their results.
 
     For a stored workbook that is read again, `workbook_id` is its index, and `rows` maps each row
-    to examine to whether it is already written. `guesses` are those of its table, and `facts` what
-    their answers add to the lines, by row. `summariser` collects how an uploaded page is read.
+    to examine to whether it is already written. `guesses` are the assumptions about its table, and
+    `facts` what the replies to them add, by row. `summariser` collects how an uploaded table is
+    read.
     """
 
     file: str
@@ -78,7 +79,7 @@ class PageState:
 
     @property
     def lines(self) -> Iterator[ImportLine]:
-        """The lines to examine, as the answers to the guesses make them."""
+        """The parsed rows to examine, changed or left out by the replies about the table."""
         lines, rows = self.page.lines, self.rows
         if left_out := self.left_out_rows:
             lines = (line for line in lines if line.row not in left_out)
@@ -104,7 +105,7 @@ class PageState:
         return replace(line, facts=line.facts | facts) if facts else line
 
     def holding(self, row: int) -> list[LineProblem]:
-        """Return the questions of the open guesses that keep a row from being written."""
+        """Return the unanswered questions about the table that keep this row from being written."""
         return [
             guess.as_problem()
             for guess in self.guesses
@@ -117,7 +118,7 @@ class PageState:
 
 
 def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
-    """Return the pieces without log-derived ones whose register has its own table."""
+    """Return the tables except those derived from a log whose register has a table of its own."""
     every, remaining = list(pieces), []
     fields_by_slug: dict[str, set[str]] = {}
     for piece in every:
@@ -163,7 +164,10 @@ def restrict_to_filling(examined: ExaminedLine, *, written: bool) -> None:
 
 
 def mark_emptied(examined: ExaminedLine, *, revised: bool) -> None:
-    """Note the fields that the line leaves empty: its columns, or any under a changed plan."""
+    """Set `clears` on the row's drafts to the fields whose cells are empty.
+
+    If the sheet's plan was `revised`, fields without a column count too.
+    """
     line = examined.line
     names = {c.field for c in BY_CODE[line.register].columns} if revised else set(line.columns)
     if not revised:  # remarks gather text from many places and move no figure
@@ -175,7 +179,7 @@ def mark_emptied(examined: ExaminedLine, *, revised: bool) -> None:
 
 
 def mark_implied(examined: ExaminedLine) -> None:
-    """Note the fields that no cell states: undated steps, a title's month, assumptions."""
+    """Set the drafts' `implied` to the fields no cell states: assumed, or dated by a title."""
     line = examined.line
     assumed = (name for name, origin in line.values.guesses() if origin.basis is Basis.ASSUMPTION)
     register = BY_CODE[line.register]
@@ -195,7 +199,10 @@ def mark_implied(examined: ExaminedLine) -> None:
 
 @cache
 def _inferable_categories(code: str) -> tuple[str, ...]:
-    """Return the choices that have a default. A state is none: a closing day does end a matter."""
+    """Return a register's choice fields that an import gives a default, except the status.
+
+    A status that follows from a closing date is certain, and not merely inferred.
+    """
     register = BY_CODE[code]
     names = {default.field for default in register.import_hints.defaults}
     names -= {register.state, "state"}
@@ -203,7 +210,7 @@ def _inferable_categories(code: str) -> tuple[str, ...]:
 
 
 def mark_inferred(examined: ExaminedLine) -> None:
-    """Note the categories that come from the title, from other columns or from a proposal."""
+    """Add to the drafts' `inferred` the categories taken from a title, other cells or a guess."""
     line = examined.line
     for name in _inferable_categories(line.register):
         if name not in line.values:
@@ -253,6 +260,6 @@ def state_of(examined: ExaminedLine) -> RowState:
 
 
 def points_at(row: Model, lost: set[int]) -> bool:
-    """Whether a row refers to one that will not be written."""
+    """Whether a row has a foreign key to an object whose `id()` is in `lost`, the unwritten."""
     cached = row._state.fields_cache.values()  # no query must be made
     return any(id(target) in lost for target in cached)

@@ -101,7 +101,10 @@ def _may_be_one_group(one: str, other: str) -> bool:
 
 
 def _compare_with_roster(lookup: LookupResult, column: Column, name: Name) -> None:
-    """Give a sitting deputy's line its missing level, and tell of another group or a namesake."""
+    """Check a roster row against the known deputy of that name, and fill in a missing level.
+
+    Adds a notice if the row names another group, or will be stored as a namesake.
+    """
     context, village = lookup.context, lookup.values.get(ROSTER_VILLAGE)
     found = context.people.only(name.text)
     if found is None or (person := found.person) is None:
@@ -148,7 +151,7 @@ def find_persons(lookup: LookupResult, column: Column) -> None:
 
 
 def _counts_in(column: Column, name: Name) -> bool:
-    """Return False for one whom a note calls absent; a group's member may well work elsewhere."""
+    """Return False if a name's note says absent; a group's member may well work elsewhere."""
     if column.lists_attendees:
         return not name.stayed_away
     return column.field in ON_DUTY or not name.is_absent
@@ -217,7 +220,7 @@ def _match_name(lookup: LookupResult, column: Column, name: Name) -> FoundPerson
 
 
 def _without_post(lookup: LookupResult, text: str) -> str:
-    """The name on the roster with which a longer text ends: 镇中心小学教师孙桂兰."""
+    """Return the roster name that ends the text (镇中心小学教师孙桂兰), or else the text."""
     for length in range(len(text) - 2, 1, -1):
         post, name = text[:-length], text[-length:]
         is_post = len(post) > 1 and post[-1] not in SURNAMES and not _SOMEBODY_ELSE.search(post)

@@ -13,7 +13,7 @@ PLAN_SLUG = "plan-items"
 
 
 def find_plan_year(page: ImportPage, year: int) -> Iterator[TableGuess]:
-    """Yield a guess if all dated items name one year other than `year`; its choices are years."""
+    """Yield a question about a work plan's year, if all its dates are in one other year."""
     lines = [line for line in page.lines if line.kind is RowKind.DATA]
     dated = [(line, named) for line in lines if (named := _year_of(line.values.get("due")))]
     years = {named for _, named in dated}

@@ -14,7 +14,7 @@ _WRITTEN = re.compile("写的是“(.*?)”")
 
 
 def written_in(problem: LineProblem) -> str:
-    """The words of the cell that raise the question; empty where it is about none."""
+    """Return the cell text that a question is about, or "" if it is about none."""
     if problem.written:
         return problem.written
     match = _WRITTEN.search(problem.message)
@@ -22,7 +22,7 @@ def written_in(problem: LineProblem) -> str:
 
 
 def asks_for_deputies(problem: LineProblem) -> bool:
-    """Whether a head count is not of deputies alone, and nothing says how many they were."""
+    """Whether the question asks how many in a mixed head count were deputies, with no hint."""
     return problem.code in ABOUT_TOTAL and problem.suggestion == LEFT_EMPTY
 
 

@@ -66,14 +66,14 @@ SourcesByKey = dict[tuple[Any, ...], dict[str, set[LineAddress]]]
 
 @dataclass(slots=True)
 class QuestionFinder:
-    """Keeps what was seen so far in this import."""
+    """Raises the questions about a row that need other rows, registers or stored records."""
 
     heads: HeadcountIndex
     known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
     _in_office: dict[tuple[date, str], int] = field(default_factory=dict)
 
     def ask(self, line: ImportLine, resolved: ResolvedLine) -> list[LineProblem]:
-        """Return further questions, and add other registers' evidence to the line's own."""
+        """Return further questions about a row, and add suggestions to those it already has."""
         self._suggest_exact_numbers(line, resolved)
         if resolved.standing == Standing.CONFIRMED:
             for rule in _head_count_rules(resolved.register):
@@ -104,7 +104,10 @@ class QuestionFinder:
     def _ask_about_head_count(
         self, rule: HeadCountRule, line: ImportLine, resolved: ResolvedLine
     ) -> None:
-        """Ask about more deputies than were in office, in place of a doubt that offers as many."""
+        """Add a question if the row counts more deputies than were in office that day.
+
+        It replaces a question about the cell's number that suggests such a count.
+        """
         name, days = rule.fields[0], line.values.get("event__held_on")
         doubts = [
             p for p in line.problems if p.field == name and p.kind is not ProblemSeverity.REPAIRED
@@ -206,7 +209,7 @@ class QuestionFinder:
     def _is_duplicate(
         self, register: Register, rule: UniqueRule, resolved: ResolvedLine, row: Any
     ) -> bool:
-        """Whether another fact, imported now or stored, has the same unique key."""
+        """Whether a different record, stored or in this import, has the row's unique key."""
         key = tuple(value_at(row, path) for path in rule.same)
         if not key[0] or resolved.context.is_first_pass:
             return False
@@ -228,7 +231,7 @@ class QuestionFinder:
     def _load_recorded(
         self, register: Register, rule: UniqueRule, context: ImportContext
     ) -> SourcesByKey:
-        """What earlier imports and the desk have written, with the lines it was read from."""
+        """Return the stored records' source rows, by the rule's unique key and then by text."""
         if rule.code not in self.known_facts:
             table = register.model
             rows = table._default_manager.filter(
@@ -247,7 +250,7 @@ class QuestionFinder:
 
 
 def _ask_about_near_heads(line: ImportLine, resolved: ResolvedLine) -> None:
-    """Ask before a visit misses a household, stored or of this upload, by one character."""
+    """Ask if a visited household head's name is one character off that of a known household."""
     village, households = resolved.get("village"), resolved.context.households
     for head in heads_of(resolved.get("head")):
         if (head, village and village.pk) in households:
@@ -261,7 +264,7 @@ def _ask_about_near_heads(line: ImportLine, resolved: ResolvedLine) -> None:
 
 
 def _ask_about_level(line: ImportLine, resolved: ResolvedLine) -> LineProblem | None:
-    """Ask whether 县代表 in a roster's remark is a second seat."""
+    """Return a question if a roster remark names another level (县代表), a second mandate."""
     remark = as_text(line.values.get("remark"))
     own = line.values.get("level") or (resolved.context.level.value,)
     own = (own,) if isinstance(own, str) else own
@@ -283,7 +286,7 @@ def _ask_about_level(line: ImportLine, resolved: ResolvedLine) -> LineProblem | 
 
 
 def _ask_about_second_seat(line: ImportLine, resolved: ResolvedLine) -> LineProblem | None:
-    """Ask before a title alone gives a stored deputy a seat at another level."""
+    """Return a question if only the table's title gives a stored deputy a second level."""
     levels, context = line.values.get("level"), resolved.context
     if not levels or line.values.origin("level") is not FROM_TITLE:
         return None
@@ -402,13 +405,16 @@ def _heading(line: ImportLine, name: str) -> str:
 
 
 def _suggest_as_written(line: ImportLine, problem: LineProblem) -> tuple[Any, str] | None:
-    """The number itself, where it is only rough: 四十左右 is 40 until somebody knows better."""
+    """Return a rough number as its own suggestion, without evidence: 40 for 四十左右."""
     number = line.values.get(problem.field)
     return (number, "") if number is not None else None
 
 
 def _suggest_from_total(line: ImportLine, problem: LineProblem) -> tuple[int, str] | None:
-    """The part that is only roughly known, from the total and the other part of the same line."""
+    """Return the total less the other count, with its evidence, to replace a rough count.
+
+    The two counts are a training's deputies and residents. None if it cannot be computed.
+    """
     parts = {"deputies": "residents", "residents": "deputies"}
     total, other = line.values.get("attended"), line.values.get(parts.get(problem.field, ""))
     doubted = {doubt.field for doubt in line.problems}

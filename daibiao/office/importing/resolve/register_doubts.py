@@ -18,7 +18,10 @@ MIN_CONTRADICTED = 2
 def doubt_register(
     plan: TablePlan, pages: list[ImportPage], context: ImportContext
 ) -> tuple[str, list[str]] | None:
-    """Return why the register is in doubt and the codes to offer, or None."""
+    """Return why a table's detected register may be wrong, and register codes to offer.
+
+    None if nothing contradicts the register, or a user has confirmed it.
+    """
     own = next((page for page in pages if page.register == plan.register), None)
     if own is None or plan.register is None or plan.confirmed or plan.edited:
         return None
@@ -35,7 +38,7 @@ def doubt_register(
 
 
 def _against_title(page: ImportPage, named: list[str]) -> str:
-    """The title names another register, and a column that this one needs is left unread."""
+    """Return a reason if the title and an unread column both suggest another register, or ""."""
     for schema in map(register_schema, named):
         needed = {word for field in schema.fields if field.required for word in field.words}
         for column in page.unread:
@@ -45,7 +48,7 @@ def _against_title(page: ImportPage, named: list[str]) -> str:
 
 
 def _against_records(page: ImportPage, context: ImportContext) -> str:
-    """Read as a roster, many deputies would get another sex or birth, or several telephones."""
+    """Return a reason if, read as a roster, many deputies' sex, birth or phone conflict, or ""."""
     if "person__name" not in page.headings:
         return ""
     stated: dict[tuple[str, str], set[str]] = defaultdict(set)

@@ -25,7 +25,10 @@ _HANDLING_DATES = frozenset({"handed_over_on", "due_on", "replied_on"})
 
 
 def _apply_ended(resolved: ResolvedLine, value: Any) -> None:
-    """A mandate ends on the day that the remark names; without a day it only stops counting."""
+    """Apply a remark that a mandate, a group membership or a household link has ended.
+
+    A mandate ends on the remark's date; without a date it is stored as cancelled.
+    """
     resolved.facts["ended"] = True
     if resolved.register in (ROSTER_SLUG, "groups"):
         resolved.facts["ended_on"] = complete_date(value, resolved.context.year)
@@ -45,7 +48,7 @@ def _apply_dissolved(resolved: ResolvedLine, value: Any) -> None:
 
 
 def _apply_taken_down(resolved: ResolvedLine, value: Any) -> None:
-    """A board that a remark calls taken down hangs no more, whatever the day."""
+    """Set a wall board's removal date from its remark; without a date, cancel the record."""
     if resolved.register != "wall-boards" or resolved.get("taken_down_on") is not None:
         return
     resolved.values["taken_down_on"] = day = complete_date(value, resolved.context.year)
@@ -66,7 +69,7 @@ def _apply_fate(resolved: ResolvedLine, value: Any) -> None:
 
 
 def _apply_by_election(resolved: ResolvedLine, value: Any) -> None:
-    """A seat won in a by-election begins on the day of the remark, where no column says it."""
+    """Mark a mandate as won in a by-election; the remark's date fills a missing start."""
     resolved.facts["by_election"] = True
     if resolved.register == ROSTER_SLUG and (day := complete_date(value, resolved.context.year)):
         resolved.values.setdefault("started_on", day)

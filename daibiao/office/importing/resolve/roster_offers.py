@@ -46,7 +46,7 @@ _LEADS = re.compile(
 
 @dataclass
 class RosterOffer:
-    """A guess, and by row the facts that its acceptance adds to the lines."""
+    """An offer to create groups, districts or homes; `facts` is what it adds, by row number."""
 
     guess: TableGuess
     facts: dict[int, dict[str, Any]]
@@ -55,7 +55,7 @@ class RosterOffer:
 def find_offers(
     page: ImportPage, context: ImportContext, uploaded: Collection[ImportPage]
 ) -> Iterator[RosterOffer]:
-    """Yield the offers of a page; `uploaded` are all the pages of its import."""
+    """Yield offers to create the groups, districts or homes a table names, unless `uploaded`."""
     if _pages_of("groups", [page]) and not (context.has_homes or _pages_of("homes", uploaded)):
         yield from _homes(page)
     if not _pages_of("deputies", [page]):
@@ -73,7 +73,10 @@ def _pages_of(slug: str, pages: Collection[ImportPage]) -> list[ImportPage]:
 
 
 def _homes(page: ImportPage) -> Iterator[RosterOffer]:
-    """Offer the homes in which the groups meet as built: a name alone counts in no figure."""
+    """Yield an offer to record the groups' meeting places as built deputies' homes.
+
+    A home known only by its name counts in no statistic.
+    """
     lines = (line for line in page.lines if line.standing is LineStanding.CONFIRMED)
     named = [(line, as_text(line.values.get("home"))) for line in lines]
     named = [(line, name) for line, name in named if A_HOME.fullmatch(name)]
@@ -92,7 +95,10 @@ def _homes(page: ImportPage) -> Iterator[RosterOffer]:
 def _groups(
     page: ImportPage, lines: list[ImportLine], context: ImportContext, table: list[ImportLine]
 ) -> Iterator[RosterOffer]:
-    """Offer the memberships; `table` has the lines of uploaded groups, which list no members."""
+    """Yield an offer to put a roster's deputies into the groups that it names.
+
+    `table` has the rows of the uploaded group tables, which list no members.
+    """
     named = [(line, text) for line in lines if (text := as_text(line.values.get("group")))]
     roles = GroupRole.objects.filter(group__township=context.township)
     held = defaultdict[str, list[GroupRole]](list)
@@ -133,7 +139,10 @@ def _groups(
 
 
 def _is_new_membership(text: str, roles: list[GroupRole], context: ImportContext) -> bool:
-    """Whether a cell names one group that the deputy never had. An old roster moves nobody back."""
+    """Whether a roster cell names one group that the deputy has never belonged to.
+
+    False if the deputy joined a group after the import's year: an old roster moves nobody back.
+    """
     group = find_group(text, context.groups.values())
     is_known = any(group and role.group_id == group.pk for role in roles)
     is_older = any(role.since and role.since > context.period.last for role in roles)
@@ -151,10 +160,10 @@ def _remark_of(page: ImportPage, line: ImportLine, group: str) -> str:
 def _leading_parts(
     groups: dict[int, str], remarks: dict[int, str], context: ImportContext, led: Collection[str]
 ) -> tuple[dict[int, GroupPart], str]:
-    """Return the 组长 and 副组长 of the remarks by row, and what the question says about them.
+    """Return the 组长 and 副组长 roles in the remarks by row, and a note for the question.
 
-    Nobody is made the leader of a group that has one, that an uploaded table has `led`, or for
-    which the remarks name two.
+    Nobody is made the leader of a group that has one, stored or in an uploaded table (`led`), or
+    for which the remarks name two.
     """
     matches = {row: match for row in groups if (match := _LEADS.search(remarks[row]))}
     parts = {row: GroupPart.VICE if one[1] else GroupPart.LEADER for row, one in matches.items()}
@@ -181,9 +190,9 @@ def _is_led(name: str, context: ImportContext) -> bool:
 
 
 def _names_in_table(named: list[tuple[ImportLine, str]], table: list[ImportLine]) -> dict[str, str]:
-    """Return the table's names of groups by plain name, and by the roster's name for them.
+    """Map the roster's spellings of group names to the names in the uploaded group table.
 
-    A group that the roster does not name is the one in which it lists that group's leader.
+    A group whose name the roster lacks is matched by where the roster lists its leader.
     """
     names = {plain(name): name for line in table if (name := _group_of(line))}
     written = {_name_of(line): plain(text) for line, text in named if not is_nothing(text)}

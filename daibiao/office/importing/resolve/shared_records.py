@@ -39,7 +39,7 @@ MAX_LISTED_FIELDS = 3
 
 
 class _Claim(NamedTuple):
-    """A line's draft for a record. `chunk` counts the chunks; only the newest can be changed."""
+    """A row's draft for a record and its chunk's number; only the newest chunk can change."""
 
     line: ImportLine
     draft: RowDraft
@@ -48,7 +48,10 @@ class _Claim(NamedTuple):
 
 @dataclass
 class SharedRecords:
-    """Remembers which line gave each record. `count_stored` counts a draft's stored namesakes."""
+    """Finds rows of one import that give the same record, and merges them or asks.
+
+    `count_stored` counts the stored records with a draft's key.
+    """
 
     context: ImportContext
     decisions: RowDecisions
@@ -59,7 +62,7 @@ class SharedRecords:
     _kept: list[int] = field(default_factory=list)
 
     def check(self, examined: ExaminedLine, examiner: LineExaminer) -> None:
-        """Join the line to an earlier one, set it apart from that, or hold it for a question."""
+        """Merge a row with an earlier one of the same record, keep the two apart, or ask which."""
         taken: list[int | None] = []
         while (met := self._settle(examined)) is not None:
             taken.append(self.context.uid(met))
@@ -81,7 +84,10 @@ class SharedRecords:
         del self._kept[MAX_KEPT_RECORDS:]
 
     def _settle(self, examined: ExaminedLine) -> Model | None:
-        """Compare each draft with earlier lines; return a looked-up record that it must not be."""
+        """Compare the row's drafts with earlier rows', and merge them or add a question.
+
+        Returns the event or household that the row matched but must be kept apart from, or None.
+        """
         drafts = examined.drafts
         if BY_CODE[examined.line.register].slug == "receptions":
             # The events come last: their remarks are joined only if the lines are one reception.
@@ -110,7 +116,10 @@ class SharedRecords:
         return None
 
     def _compare(self, examined: ExaminedLine, draft: RowDraft, claims: list[_Claim]) -> str | None:
-        """Return the answer about lines that differ ("" while it is open), or None if none do."""
+        """Merge the draft with earlier rows' drafts of its record, asking if they conflict.
+
+        Returns the choice made about the conflict, "" while unanswered, or None if there is none.
+        """
         table = type(draft.row)
         if table in LOOKED_UP or draft.known is not None:  # a later sheet brings them up to date
             claims = [claim for claim in claims if claim.draft.source[:2] == draft.source[:2]]
@@ -163,7 +172,10 @@ class SharedRecords:
     def _is_surely_separate(
         self, examined: ExaminedLine, draft: RowDraft, firsts: list[_Claim]
     ) -> bool:
-        """Whether a standing, another lead or the stored records already tell the lines apart."""
+        """Whether the row is clearly a different record from earlier rows with the same key.
+
+        It is if its status or lead deputy differs, or more records with that key are stored.
+        """
         if _looked_up_record(draft) or not _may_be_separate(examined.line, draft):
             return False
         own = self._paper(draft)
@@ -239,7 +251,7 @@ def _looked_up_record(draft: RowDraft) -> Model | None:
 
 
 def _may_be_separate(line: ImportLine, draft: RowDraft) -> bool:
-    """Whether the table can hold two records of one identity."""
+    """Whether the draft's table may hold two records with the same identifying values."""
     register, table = BY_CODE[line.register], type(draft.row)
     if register.event_kind and table in (Event, register.model):
         return True

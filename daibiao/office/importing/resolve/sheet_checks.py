@@ -32,7 +32,7 @@ _SUMS = {"funds": ("income", "expense"), "subsidies": ("amount",)}
 
 
 def check_page(page: ImportPage, year: int) -> Iterator[TableGuess]:
-    """Yield the guesses that a page raises in an import of `year`; its figures may settle them."""
+    """Yield the questions about a whole table, such as wrong totals; its sums may answer some."""
     slug = BY_CODE[page.register or ""].slug
     yield from find_unread_words(page)
     if slug == PLAN_SLUG:
@@ -64,7 +64,7 @@ def check_page(page: ImportPage, year: int) -> Iterator[TableGuess]:
 
 
 def ask_about_other_town(page: ImportPage, title: str, town: str) -> Iterator[TableGuess]:
-    """Yield a guess that holds all the page's lines if its title names another township."""
+    """Yield a question that blocks the whole table if its title names another township."""
     if other := find_other_town(title, town):
         yield TableGuess(
             GuessKind.OTHER_TOWN,
@@ -91,7 +91,7 @@ def _stated_headcount(page: ImportPage) -> Iterator[TableGuess]:
 
 
 def numbered(line: ImportLine, nth: int) -> ImportLine:
-    """Return a copy of the `nth` of some equal lines that is stored as a record of its own."""
+    """Return a copy of a duplicate row with （第2条） or so appended, to be stored separately."""
     name = _text_field(line.register)
     unit = "笔" if BY_CODE[line.register].slug in _SUMS else "条"
     text = f"{as_text(line.values.get(name))}（第{nth}{unit}）"
@@ -151,7 +151,11 @@ def _equal_payments(
     groups: list[list[ImportLine]],
     explained: set[str],
 ) -> TableGuess:
-    """Ask about equal payments unless balance or total decide; note totals that this explains."""
+    """Return the question whether a `group` of identical payments counts once or each time.
+
+    The table's balance or total answers it where possible. A total that is explained by the
+    duplicates has its field added to `explained`.
+    """
     first, *repeats = group
     listed = "、".join(str(line.row) for line in repeats)
     guess = TableGuess(

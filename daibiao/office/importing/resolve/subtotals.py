@@ -14,7 +14,7 @@ MAX_LISTED_ROWS = 6
 
 
 def find_subtotals(code: str, lines: Sequence[ImportLine]) -> Iterator[TableGuess]:
-    """Yield one guess for the undated lines whose numbers are the sums of their neighbours."""
+    """Yield one question about the undated rows that look like subtotals of adjacent rows."""
     kind = register_schema(code)
     summed = [field for field in kind.fields if is_added_up(code, field)]
     records = [line for line in lines if line.kind is RowKind.DATA]

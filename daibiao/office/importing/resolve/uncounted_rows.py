@@ -11,7 +11,7 @@ from daibiao.records.catalogue import BY_SLUG
 
 
 def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[RowDraft]) -> None:
-    """Note on `verdict` if a line is written but not counted, for its standing or a blank."""
+    """Note on `verdict` a row that no statistic will count: unconfirmed, or missing a value."""
     standings = (vars(draft.row).get("standing") for draft in drafts)
     if standing := next((one for one in standings if one and one != Standing.CONFIRMED), None):
         verdict.set_aside[row] = Standing(standing).label
@@ -32,7 +32,7 @@ def _describe_lacking(slug: str, drafts: Iterable[RowDraft]) -> str:
 
 
 def summarize_uncounted(reasons: Counter[str]) -> UncountedRows | None:
-    """One sentence for a whole sheet."""
+    """Return how many of a sheet's rows no statistic counts and why; None if there are none."""
     if not reasons:
         return None
     if len(reasons) == 1:

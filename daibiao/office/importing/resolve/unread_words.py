@@ -12,7 +12,7 @@ TAKE_ALL = "各行都登记"
 
 
 def find_unread_words(page: ImportPage) -> Iterator[TableGuess]:
-    """Yield a guess for each such column; only those rows wait for its answer."""
+    """Yield a question about the rows that an unassigned column marks as failed, per column."""
     if BY_CODE[page.register or ""].state:
         return  # where a matter has a state of its own, a failure is no reason to leave it out
     for column in page.unread:
@@ -23,7 +23,7 @@ def find_unread_words(page: ImportPage) -> Iterator[TableGuess]:
 
 
 def _counted_rows(page: ImportPage, column: UnreadColumn) -> dict[str, list[int]]:
-    """Return the rows of each word, without those that do not count anyway."""
+    """Return the row numbers at which each word of a column occurs, for confirmed rows only."""
     words = {f"{column.label}：{word}": word for word, _ in column.words}
     rows: dict[str, list[int]] = defaultdict(list)
     for line in page.lines:

@@ -10,7 +10,7 @@ from daibiao.office.parsing.lines import ProblemSeverity
 def describe_unused_replies(
     answers: Mapping[Place, str], file: str, sheet: SheetVerdict
 ) -> list[str]:
-    """Return one sentence for each such reply, with the first row that it was meant for."""
+    """Return a message for each reply of the clerk's that was not understood, with its row."""
     if not answers:
         return []
     # Several questions may stand at one cell, and a reply there need only fit one.

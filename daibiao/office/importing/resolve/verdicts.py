@@ -44,7 +44,7 @@ _WARNINGS = frozenset(
 
 
 class RowState(StrEnum):
-    """From the mildest to the gravest: a row of several facts is what its gravest one is."""
+    """What an import does with a row; a row of several records gets the last-listed state."""
 
     SAME = "same"
     NEW = "new"
@@ -69,7 +69,7 @@ class RowProblem:
 
     @property
     def suggestion(self) -> str | None:
-        """What is suggested, in words."""
+        """The suggested value as display text, or None."""
         if self.problem.effect:
             return self.problem.effect
         value = self.problem.suggestion
@@ -79,7 +79,7 @@ class RowProblem:
 
     @property
     def question(self) -> str:
-        """The mark of what is asked: the same for every row that asks the same."""
+        """The key that all rows with this same question share."""
         return question_of(self.register, self.problem)
 
     def as_json(self) -> dict[str, Any]:
@@ -110,12 +110,12 @@ class UncountedRows:
 
 @dataclass(slots=True)
 class SheetVerdict:
-    """The result for one table.
+    """The result of importing one table.
 
     `left_out`: a user skipped it this time. `cuts`: the cell boundaries on the photograph that it
-    was read from. `guesses` are what its reading assumes, open or settled. `incomplete` are the
-    rows that are written without a value that waits for an answer. `added_to_stored` has the new
-    rows whose own record was there before, by what they add to it.
+    was read from. `guesses` are the assumptions made in reading it, answered or not. `incomplete`
+    are the rows written without a value that awaits a reply. `added_to_stored` has the rows that
+    only add to a stored record, by what they add.
     """
 
     sheet: str
@@ -158,7 +158,7 @@ class SheetVerdict:
 
     @property
     def notices(self) -> list[str]:
-        """The first few different things that were left empty, or taken for something near."""
+        """The first few messages on cells left empty or read loosely, then `table_notices`."""
         alike = [asked for asked in self.problems if asked.problem.code in _ASSUMED]
         repaired = (
             asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
@@ -175,7 +175,7 @@ class SheetVerdict:
 
     @property
     def table_notices(self) -> list[str]:
-        """What holds for many rows and needs no correction."""
+        """Messages about many rows at once that need no correction, such as rows not counted."""
         notices = []
         if self.after_cutoff:
             notices.append(f"{self.after_cutoff}行的日期在统计截止日之后，不计入这一年的数字")
@@ -192,7 +192,7 @@ class SheetVerdict:
 
     @property
     def warnings(self) -> list[str]:
-        """What may double, join or publish records, or leaves out a cell, without a question."""
+        """Messages about rows that, unasked, may duplicate, merge or publish, or lose a cell."""
         problems = (asked.problem for asked in self.problems)
         messages = dict.fromkeys(one.message for one in problems if one.code in _WARNINGS)
         shown = [*messages][:MAX_WARNINGS]
@@ -220,19 +220,19 @@ class SheetVerdict:
 
     @property
     def consulted(self) -> list[str]:
-        """The columns without a field whose cells change a record all the same."""
+        """The names of columns assigned to no field whose cells still affect a record's values."""
         columns = self.summary.columns if self.summary else ()
         return [column.name for column in columns if column.label == USE_LABELS[EXTRA]]
 
     @property
     def only_in_remark(self) -> list[tuple[str, int]]:
-        """Those of `in_remark` that change nothing else."""
+        """The (heading, cell count) of columns that go to the remark and affect nothing else."""
         ends = tuple(self.consulted)
         return [pair for pair in self.in_remark if not "".join(pair[0].split()).endswith(ends)]
 
     @property
     def unconsulted(self) -> list[tuple[str, int]]:
-        """The `unread` columns that change no record either."""
+        """The (heading, cell count) of unassigned columns that affect no value of a record."""
         return [pair for pair in self.unread if pair[0] not in self.consulted]
 
     @property
@@ -260,7 +260,7 @@ class SheetVerdict:
 
     @property
     def differing(self) -> list[RowProblem]:
-        """Totals of the table itself that are not the sum of what was read."""
+        """The problems where a total in the table differs from the sum of the rows read."""
         return [asked for asked in self.problems if asked.problem.code == TOTAL_DIFFERS]
 
     def state(self, row: int, state: RowState) -> None:
@@ -297,7 +297,7 @@ class SheetVerdict:
 
 @dataclass(slots=True)
 class FileVerdict:
-    """``why``: the file could not be read at all."""
+    """The result of importing one file; `why` is the reason if it could not be read at all."""
 
     path: str
     sheets: list[SheetVerdict] = field(default_factory=list)
@@ -346,8 +346,9 @@ class FileVerdict:
 class ImportVerdict:
     """The result of a whole import.
 
-    `along` holds the earlier workbooks read again for their waiting lines; `years` counts the rows'
-    dates by year. `earlier_years` has, by register, a sentence for each earlier year that moves.
+    `along` holds the earlier workbooks read again for their waiting rows; `years` counts the rows'
+    dates by year. `earlier_years` has, by register, a sentence for each earlier year whose
+    statistics change.
     """
 
     files: list[FileVerdict] = field(default_factory=list)
@@ -382,7 +383,7 @@ class ImportVerdict:
 
     @property
     def wrote_along(self) -> set[int]:
-        """The indexes of the workbooks in `along` that added or changed rows."""
+        """The indexes of the reread earlier workbooks (`along`) that added or changed rows."""
         written = (RowState.NEW.value, RowState.CHANGED.value)
         return {
             place
@@ -392,7 +393,7 @@ class ImportVerdict:
 
     @property
     def to_look_at(self) -> bool:
-        """Whether anything that was read is not written, or not read, or counts nowhere."""
+        """Whether the user should review the result: anything unread, unwritten or warned of."""
         sheets = [sheet for file in self.files for sheet in file.sheets]
         if self.counts["doubtful"] or self.counts["wrong"] or any(f.why for f in self.files):
             return True

@@ -27,9 +27,10 @@ MAY_WAIT = DEPENDENT_REGISTERS | {"deputies"}
 
 @dataclass(slots=True)
 class WaitingLine:
-    """A waiting line; if it is `written`, only its empty fields may be filled later.
+    """A row that waits for data, such as a deputy, that a later import may supply.
 
-    `workbook_id` is the index of its stored workbook, or None for a new upload.
+    If it is `written`, only its empty fields may be filled later. `workbook_id` is the index of its
+    stored workbook, or None for a new upload.
     """
 
     source: LineAddress
@@ -40,7 +41,7 @@ class WaitingLine:
 
 @dataclass(slots=True)
 class WaitingTracker:
-    """Collects candidates during an import and decides at its end which lines wait."""
+    """Finds the rows of an import to read again once a later workbook supplies their data."""
 
     lines: list[WaitingLine] = field(default_factory=list)
     _groupless: list[tuple[str, str, WaitingLine]] = field(default_factory=list)

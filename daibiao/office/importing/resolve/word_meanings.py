@@ -49,7 +49,7 @@ def mark_of_word(register: str, problem: LineProblem) -> str:
 
 
 def load_remembered_answers(township: Township) -> dict[str, str]:
-    """Every answer that holds for this town: the county's words, then its own, the newest last."""
+    """Return remembered import replies by key: the county's, overridden by the town's newest."""
     county_words = CountyWord.objects.filter(county=township.county_id).order_by("pk")
     words = {_to_meaning(word).mark: word.value for word in county_words}
     batches = ImportBatch.objects.filter(township=township, undone_at=None).order_by("pk")
@@ -59,7 +59,7 @@ def load_remembered_answers(township: Township) -> dict[str, str]:
 
 
 def meanings(township: Township) -> Iterator[WordMeaning]:
-    """The words that hold for this town, readable."""
+    """Yield the remembered meanings of spreadsheet words that apply to a township's imports."""
     return _parse_meanings(load_remembered_answers(township))
 
 
@@ -86,7 +86,7 @@ def collect_county_answers(county: County) -> dict[WordMeaning, list[Township]]:
 
 
 def handed_down(county: County) -> dict[int, WordMeaning]:
-    """Return the county-wide meanings by primary key."""
+    """Return the word meanings that a county shares with its townships, by primary key."""
     words = CountyWord.objects.filter(county=county).order_by("register", "field", "written")
     return {word.pk: _to_meaning(word) for word in words}
 

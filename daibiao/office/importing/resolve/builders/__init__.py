@@ -49,6 +49,6 @@ ORDER: dict[str, int] = {
 
 
 def build(resolved: ResolvedLine) -> list[RowDraft]:
-    """The rows that the line proposes."""
+    """Return the draft database rows for one parsed spreadsheet row."""
     usual = build_event_rows if BY_SLUG[resolved.register].event_kind else default.build_default
     return BUILDERS.get(resolved.register, usual)(resolved)

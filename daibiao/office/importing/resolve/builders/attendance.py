@@ -85,7 +85,7 @@ def _draft_present(listed: LeaveList, person: Person) -> RowDraft:
 
 
 def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> Iterator[RowDraft]:
-    """Yield rows that count the unnamed people; anyone named later is subtracted."""
+    """Yield drafts that count an event's present, on-leave and absent people, less the named."""
     event, came = listed.event, listed.came
     before = Attendance.everybody.filter(event=event, person=None) if event.pk else ()
     known: dict[str, Attendance] = {row.presence: row for row in before}
@@ -105,7 +105,7 @@ def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> I
 def _draft_headcount(
     resolved: ResolvedLine, row: Attendance, known: Attendance | None = None
 ) -> RowDraft:
-    """A row that only counts people; an event has one of them for each presence."""
+    """Return the draft of a nameless head count; an event has one for each presence status."""
     if known is None and row.event.pk:
         rows = Attendance.everybody.filter(event=row.event, person=None, presence=row.presence)
         known = rows.first()

@@ -44,10 +44,10 @@ RowTemplate = tuple[dict[str, tuple[str, str]], dict[str, Any], list[tuple[str, 
 
 @dataclass(slots=True)
 class ResolvedLine:
-    """A line with its references looked up: the input of a builder.
+    """A parsed spreadsheet row with its names looked up, from which drafts are built.
 
-    `origin` gives the origin of a field's value.
-    `made` caches the line's plain row if it was built before the builder ran.
+    `origin` says where a field's value came from, such as a cell, a title or an assumption. `made`
+    caches the model row if it was built before the builder ran.
     """
 
     context: ImportContext
@@ -71,7 +71,7 @@ class ResolvedLine:
         return first_of(self.values.get(name))
 
     def corrected(self, row: Model) -> int | None:
-        """Return the key of the stored record that the first pass paired with this row."""
+        """Return the primary key of the stored record that this row corrects, or None."""
         corrections = self.context.corrections
         return corrections.get(correction_key(row, self.source)) if corrections else None
 

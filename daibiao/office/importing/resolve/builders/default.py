@@ -32,7 +32,7 @@ _TITLE_SEPARATOR = re.compile(r"\s*[；;\n]\s*")
 
 
 def build_default(resolved: ResolvedLine) -> list[RowDraft]:
-    """Return the line's drafts according to the register's declaration alone."""
+    """Return the drafts of a parsed row whose register needs no special builder."""
     if not all(resolved.get(name) for name in _required_home_fields(resolved.register)):
         return []
     return [
@@ -44,7 +44,7 @@ def build_default(resolved: ResolvedLine) -> list[RowDraft]:
 
 
 def _split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """A copy of the line for each of its days, where the register wants it: 9月9日、9月23日."""
+    """Yield a copy of the row for each date (9月9日、9月23日) if its register splits by date."""
     register = BY_SLUG[resolved.register]
     days = resolved.values.get(register.day)
     if not register.import_hints.row_per_date or not isinstance(days, tuple):
@@ -54,7 +54,7 @@ def _split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
 
 
 def _split_by_number(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """The line itself, or one for each number on it, with its own part of the title."""
+    """Yield the row, or a copy for each serial number in it with its part of the title."""
     numbers, title = resolved.facts.get(NUMBERS, ()), BY_SLUG[resolved.register].title
     titles = _TITLE_SEPARATOR.split(resolved.text(title)) if numbers else []
     if not numbers:
@@ -78,7 +78,7 @@ def _required_home_fields(slug: str) -> tuple[str, ...]:
 
 
 def build_opinions(resolved: ResolvedLine) -> list[RowDraft]:
-    """A row for each opinion in the cell."""
+    """Return a draft for each opinion listed in the row's content cell."""
     content = resolved.get("content")
     items = content if isinstance(content, tuple) else (content,)
     if len(items) == 1 and items[0] and isinstance(items[0], str):
@@ -88,7 +88,7 @@ def build_opinions(resolved: ResolvedLine) -> list[RowDraft]:
 
 
 def build_suggestions(resolved: ResolvedLine) -> list[RowDraft]:
-    """Return the suggestion's drafts; the words of its reply become a letter."""
+    """Return the suggestion's drafts, with the text of its reply as a reply letter."""
     drafts = build_default(resolved)
     for draft in drafts:
         draft.leaves_closing_open = not resolved.facts.get(STATES_ITS_STAGE)

@@ -95,7 +95,10 @@ def build_event_rows(resolved: ResolvedLine) -> list[RowDraft]:
 
 
 def _undivided_total(resolved: ResolvedLine) -> int | None:
-    """Return a training's total if no cell divides it, so that one count was given all of it."""
+    """Return a training's total attendance if it was put whole into deputies or residents.
+
+    None if a cell states that count itself.
+    """
     total = resolved.get("attended")
     given = [name for name in PARTS if resolved.get(name) is not None]
     if not isinstance(total, int) or len(given) != 1 or resolved.get(given[0]) != total:
@@ -105,14 +108,14 @@ def _undivided_total(resolved: ResolvedLine) -> int | None:
 
 
 def _has_only_rota(resolved: ResolvedLine) -> bool:
-    """Whether the deputies who came to a reception are only taken to be those on duty."""
+    """Whether a reception's attending deputies were only copied from those on duty."""
     came = resolved.get("received_by")
     is_stated = "received_by" in resolved.context.headings
     return bool(came) and not is_stated and came == resolved.get("on_duty")
 
 
 def _put_on_rota(draft: RowDraft) -> None:
-    """Nobody has come to a reception that is only planned: its deputies are those on duty."""
+    """Record a planned reception's deputies as on duty, not as present, and add a notice."""
     if draft.many.get("received_by") and not draft.many.get("on_duty"):
         draft.many["on_duty"] = draft.many.pop("received_by")
         message = "尚未举行的接待日，所列代表记为轮值代表，不记到岗"
@@ -151,7 +154,10 @@ def build_activities(resolved: ResolvedLine) -> list[RowDraft]:
 
 
 def _own_register(resolved: ResolvedLine) -> Register | None:
-    """Return the register of a logged training or inspection, unless the line repeats its row."""
+    """Return the training or inspection register in which a log row also gets a record.
+
+    None for any other activity, and if that register already has the event.
+    """
     kind, event_lookup = resolved.text("kind"), resolved.context.event_lookup
     if kind not in _OWN_REGISTERS or EVENT_TYPE not in resolved.facts:
         return None
@@ -189,7 +195,7 @@ def _build_in_both(resolved: ResolvedLine, register: Register) -> list[RowDraft]
 
 
 def split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """Yield a copy of the line for each of its days; totals stay on the first."""
+    """Yield a copy of the row for each of its dates; only the first keeps the head counts."""
     when = resolved.get("event__held_on")
     if not isinstance(when, tuple):
         yield resolved
@@ -210,7 +216,7 @@ def split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
 
 
 def _split_by_person(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """Yield a line for each person who reported; the meeting's counts stay on the first."""
+    """Yield a copy of the row for each deputy who reported; only the first keeps the counts."""
     yield resolved
     field, others = resolved.facts.get(OTHERS, ("", ()))
     for person in others:
@@ -224,7 +230,7 @@ def title_of(resolved: ResolvedLine) -> str:
 
 
 def event_of(resolved: ResolvedLine) -> tuple[Event, RowDraft]:
-    """Return the event and its draft for a register with its own event kind."""
+    """Return the row's event, found or new, and its draft; not for activities or attendance."""
     kind, deputy = EventKind(BY_SLUG[resolved.register].event_kind), resolved.get("deputy")
     row = build_event(resolved, kind, title_of(resolved))
     event_lookup = resolved.context.event_lookup
@@ -304,7 +310,7 @@ def build_event(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
 def _find_duplicate(
     event_lookup: EventLookup, row: Event, resolved: ResolvedLine, deputy: Person | None
 ) -> Event | None:
-    """An event of the same kind that this line repeats."""
+    """Return the known event with the row's day, kind, title, place and holder, or None."""
     for event in event_lookup.on(row.held_on, EventKind(row.kind)):
         if resolved.context.uid(event) in resolved.taken:
             continue
@@ -350,7 +356,7 @@ def _find_agreeing(resolved: ResolvedLine, row: Event, deputy: Person | None) ->
 
 
 def _adds_to_rota(resolved: ResolvedLine, row: Event, event: Event) -> bool:
-    """Whether the line may name one more deputy for a stored day that an earlier line has."""
+    """Whether the row may add a deputy on duty to a stored reception of that day and place."""
     if row.kind != EventKind.RECEPTION or event.pk not in resolved.context.events:
         return False
     if resolved.get("visitors") is not None or resolved.get("items") is not None:
@@ -367,12 +373,12 @@ def may_share_hours(event: Event, row: Event) -> bool:
 
 
 def _hours_of(reception: Event) -> str:
-    """Return what follows the home in the title that its register gave it."""
+    """Return a reception's time slot: the part of its title after 接待日."""
     return reception.title.rpartition("接待日")[2]
 
 
 def _has_same_holder(event: Event, resolved: ResolvedLine, deputy: Person | None) -> bool:
-    """Compare deputy or organiser: two may hold like events at one place on one day."""
+    """Whether the event has the row's deputy or organiser; two may hold like events at once."""
     if deputy is not None:
         return resolved.context.reporters.get(
             resolved.context.uid(event) or 0
@@ -406,7 +412,7 @@ def _same_place(event: Event, row: Event) -> bool:
 
 
 def _find_activity(event_lookup: EventLookup, row: Event) -> Event | None:
-    """Return an unclaimed activity that records this training or inspection, or None."""
+    """Return the activity with this training's or inspection's day and title, or None."""
     event = event_lookup.titled(row.held_on, row.title, EventKind.ACTIVITY)
     if event is None or event.standing != row.standing:
         return None

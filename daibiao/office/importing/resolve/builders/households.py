@@ -34,7 +34,7 @@ CONFIRMED = Standing.CONFIRMED
 
 
 def head_of(value: Any) -> str:
-    """The head's name without what stands behind it."""
+    """Return a household head's name, without any note that follows it in the cell."""
     return value.text if hasattr(value, "text") else as_text(value)
 
 
@@ -57,7 +57,7 @@ def _is_name_list(value: Any) -> bool:
 
 
 def _expand_count(name: str) -> list[str]:
-    """One name for each household that the words count: 5户次 and 沟底5户 are five."""
+    """Return a placeholder name for each household counted in the text: 沟底5户 gives five."""
     number = households_in(name)
     return [name] if number == 1 else [f"{name}之{i}" for i in range(1, number + 1)]
 
@@ -137,7 +137,7 @@ def _draft_household(resolved: ResolvedLine) -> tuple[Household, RowDraft]:
 
 
 def _give_village(resolved: ResolvedLine, key: tuple[str, int | None]) -> Household | None:
-    """Return the household of that head which another table gave without its village."""
+    """Return the head's household that another sheet gave without a village, now under `key`."""
     context = resolved.context
     known = context.households.get((key[0], None))
     if known is None or context.household_sheets.get(id(known)) == resolved.source[:2]:

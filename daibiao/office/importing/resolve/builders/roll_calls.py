@@ -102,7 +102,10 @@ def _owns_event(call: RollCall, context: ImportContext) -> bool:
 
 
 def activity_kind(title: str) -> str | None:
-    """The kind of activity that a heading names; None where it names a meeting, or nothing."""
+    """Return the activity kind that a title names, or "" for an activity of unclear kind.
+
+    None if the title names a meeting or no activity.
+    """
     slug = match_register(title)
     if (
         slug not in ACTIVITY_KIND_BY_REGISTER
@@ -117,7 +120,7 @@ def activity_kind(title: str) -> str | None:
 
 
 def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bool:
-    """Whether an attendance matrix names an activity that no register has.
+    """Whether a deputies-by-events attendance grid names an activity that no register has.
 
     False if another activity is recorded on that day: it may be the same one.
     """
@@ -135,7 +138,7 @@ def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bo
 
 
 def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
-    """Return the activity that this heading gave earlier, even if renamed since, or None."""
+    """Return the activity, even if renamed, that this attendance column gave before, or None."""
     if FROM_MATRIX not in resolved.facts or row.held_on is None:
         return None
     calls: dict[int, RollCall] = resolved.context.roll_calls
@@ -159,7 +162,7 @@ def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
 
 
 def find_roll_call_event(resolved: ResolvedLine, row: Event) -> Event | None:
-    """Return that day's activity known only from a matrix (by title if several), or None."""
+    """Return that day's activity known only from an attendance grid (by title if several)."""
     event_lookup = resolved.context.event_lookup
     unclaimed = [
         event

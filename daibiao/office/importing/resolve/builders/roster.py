@@ -91,12 +91,12 @@ def _draft_district(resolved: ResolvedLine, person: Person) -> Iterator[RowDraft
 
 
 def level_in_remark(remark: str) -> tuple[str, ...]:
-    """Return the levels that a remark names without saying more of them: 县代表."""
+    """Return the congress levels that a remark gives as a bare phrase, such as 县代表."""
     return tuple(level for named in _BARE_LEVEL.findall(remark) for level in levels_in(named))
 
 
 def levels_listed(pages: Iterable[ImportPage]) -> frozenset[str]:
-    """The levels that have lists of their own in this import: 县代表 over a table."""
+    """Return the congress levels that have a whole table in this import, titled 县代表 or so."""
     first = (next(page.lines, None) for page in pages if "level" not in page.headings)
     return frozenset(level for line in first if line for level in line.values.get("level") or ())
 
@@ -128,7 +128,7 @@ def _draft_person(resolved: ResolvedLine) -> tuple[Person, RowDraft]:
 
 
 def _is_seated(resolved: ResolvedLine, person: Person, level: str) -> bool:
-    """Whether another list gives them that seat: 是否兼镇代表：是 only repeats it."""
+    """Whether another list gives the person's mandate at this level, so a remark repeats it."""
     if level in resolved.context.listed:
         return True
     seats = resolved.context.seats.values() if level == resolved.context.level else ()

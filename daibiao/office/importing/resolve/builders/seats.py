@@ -14,7 +14,7 @@ from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
 def draft_seat(resolved: ResolvedLine, row: Mandate) -> list[RowDraft]:
-    """Return the seat's draft; for a new term, also that of the seat which it ends."""
+    """Return a mandate's draft; for a new term of office, also one that ends the old mandate."""
     context = resolved.context
     if row.standing != Standing.CONFIRMED:
         return [resolved.draft(row)]
@@ -38,7 +38,10 @@ def draft_seat(resolved: ResolvedLine, row: Mandate) -> list[RowDraft]:
 
 
 def _find_same(resolved: ResolvedLine, row: Mandate, held: list[Mandate]) -> Mandate | None:
-    """Return the seat that began about then; without a day, the last one of the import's year."""
+    """Return the deputy's mandate that is of the same term of office as `row`, or None.
+
+    For a row without a start date it is the last one begun by the end of the import's year.
+    """
     start = row.started_on
     if start is None:
         until = row.ended_on or resolved.context.period.last
@@ -56,9 +59,9 @@ def _find_same(resolved: ResolvedLine, row: Mandate, held: list[Mandate]) -> Man
 
 
 def _find_corrected(resolved: ResolvedLine, row: Mandate, held: list[Mandate]) -> Mandate | None:
-    """Return the seat whose start was corrected since its import, in the file or in the product.
+    """Return the stored mandate whose start date the file or a user has corrected, or None.
 
-    A start that was only the day of its table gives way to an earlier one.
+    A start that was only assumed from its table's date is corrected by an earlier one.
     """
     stored = [seat for seat in held if seat.pk]
     baseline = Baseline(resolved.context.township.pk)

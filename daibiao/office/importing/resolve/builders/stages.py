@@ -31,7 +31,10 @@ def detect_stages(context: ImportContext, pages: Iterable[tuple[str, str, Import
 
 
 def _has_unique_titles(slug: str) -> bool:
-    """Whether a title names one matter: 接待制度 hangs in every home, 学习 is held often."""
+    """Whether a title identifies one record of the register.
+
+    It does not for events (学习 is held often) or a home's things (接待制度 hangs in every home).
+    """
     register = BY_SLUG[slug]
     in_a_home = any(column.required and column.kind is Kind.HOME for column in register.columns)
     return not (register.event_kind or in_a_home)
@@ -83,9 +86,9 @@ def merge_later_stage(resolved: ResolvedLine, draft: RowDraft) -> RowDraft:
 
 
 def find_earlier_stage(resolved: ResolvedLine) -> tuple[ResolvedLine, RowDraft | None]:
-    """Return the line and, if it is undated, the earlier draft with its title or None.
+    """Return the row and, if it is undated, an earlier draft with its title, or None.
 
-    When there is such a draft, the line loses its assumed date.
+    If a draft is found, the row is returned without its assumed date.
     """
     matters = resolved.context.stages.get(resolved.register)
     day = BY_SLUG[resolved.register].day
