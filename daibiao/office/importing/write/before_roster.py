@@ -48,7 +48,7 @@ def is_first_roster(context: ImportContext, year: int) -> bool:
 def retain_until_roster(
     batch: ImportBatch, context: ImportContext, workbooks: dict[str, PackedFile]
 ) -> None:
-    """Store the workbooks if this or an earlier import had to go by names alone."""
+    """Keep a batch's workbooks to import again later, if deputies were named without a roster."""
     if context.has_roster:
         return
     if context.new_names or _pre_roster_batches(batch.township, batch.year).exists():
@@ -60,9 +60,10 @@ def retain_until_roster(
 def undo_pre_roster_imports(
     township: Township, year: int, *, given: Collection[str], folder: Path, by: Author
 ) -> EarlierImports:
-    """Undo those imports and return their inputs; call within a transaction.
+    """Undo the imports made before the first roster, and return their inputs for a rerun.
 
-    Nothing is undone if their records were edited, or a workbook is missing or damaged.
+    Call within a transaction. Nothing is undone if their records were edited, or a workbook is
+    missing or damaged.
     """
     batches = list(_pre_roster_batches(township, year).order_by("-pk"))
     workbooks = {

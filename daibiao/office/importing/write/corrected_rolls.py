@@ -26,13 +26,13 @@ class _Roll(NamedTuple):
 
 @dataclass
 class CorrectedRolls:
-    """The stored events of which a re-imported sheet says who came."""
+    """Finds the attendances to delete because a re-imported sheet no longer names the deputy."""
 
     merge: MergeState
     _rolls: dict[int, list[_Roll]] = field(default_factory=dict)
 
     def note(self, examined: ExaminedLine, piece: PageState) -> None:
-        """Remember the stored events of a line of that table, unless it is a kept copy's."""
+        """Remember the stored events for which a row of a re-uploaded sheet lists attendees."""
         names_people = ATTENDEES in examined.line.facts or PARTICIPANTS in examined.line.facts
         if not (names_people and self.merge.lineage[examined.source[:2]]):
             return
@@ -44,7 +44,7 @@ class CorrectedRolls:
                 self._rolls.setdefault(draft.known.pk, []).append(roll)
 
     def find_removed(self) -> Iterator[tuple[Attendance, LineAddress]]:
-        """Yield each attendance to delete with its line, and list it in that table's effect.
+        """Yield each attendance to delete with its source row, and list it among the changes.
 
         An attendance stays if somebody recorded or edited it, or another table gave it too.
         """

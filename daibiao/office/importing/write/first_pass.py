@@ -69,7 +69,7 @@ def find_pairings(
 
 
 def settle_pairings(pairings: DraftPairings, context: ImportContext, merge: MergeState) -> None:
-    """Turn certain and confirmed pairs into corrections, and open ones into questions."""
+    """Store the sure corrections in `context`, and questions on doubtful pairs in `merge`."""
     pairs = list(pairings.certain)
     taken = {(type(draft.row), pk) for draft, pk in pairs}
     settled, unanswered = set[RowDraft](), []

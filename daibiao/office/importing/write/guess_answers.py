@@ -19,9 +19,10 @@ _ABOUT_COLUMNS = (GuessKind.COLUMN, GuessKind.UNFIT_COLUMN)
 
 
 def settle_guesses(reading: SheetReading, at: int, decisions: RowDecisions) -> list[TableGuess]:
-    """Return the guesses of a table's plan with their answers, and update its plan and pages.
+    """Apply the clerk's replies to the assumptions about table `at`; return the assumptions.
 
-    Only answers change the plan: what is still open stays in it, to be asked again.
+    The table is read again if needed. Only replies change its plan: an unanswered assumption stays
+    there, to be asked again.
     """
     plan = reading.plan.tables[at]
     table = reading.shaped(at)
@@ -46,12 +47,12 @@ def settle_guesses(reading: SheetReading, at: int, decisions: RowDecisions) -> l
 
 
 def _is_about_districts(guess: TableGuess) -> bool:
-    """A roster's districts have no field, but an offer of their own."""
+    """Whether the question is about a roster's 选区 column, which is asked about separately."""
     return guess.kind is GuessKind.UNDECIDED_COLUMN and guess.subject.endswith(DISTRICT_HEADINGS)
 
 
 def _is_tried_while_open(guess: TableGuess) -> bool:
-    """Whether the rows that wait for it are checked as if it were confirmed."""
+    """Whether the assumption is unanswered, but its rows are checked as if it were confirmed."""
     return guess.holds and not guess.answer and guess.kind is not GuessKind.UNFIT_COLUMN
 
 
@@ -66,7 +67,7 @@ def _changes_reading(guess: TableGuess) -> bool:
 
 
 def _apply(guess: TableGuess, plan: TablePlan) -> None:
-    """Change the plan as the answer says; no answer counts as no."""
+    """Change the plan by the reply to an assumption; without a reply it counts as rejected."""
     if guess.kind is GuessKind.DAY:
         plan.constants[guess.subject] = guess.answer
     elif guess.kind is GuessKind.UNIT and (column := plan.column(guess.subject)):

@@ -123,7 +123,7 @@ class ImportRun:
         self.near = NearMatters(self.context, self.merge, self.decisions)
 
     def run(self, files: Iterable[tuple[str, Path]]) -> ImportVerdict:
-        """Raises UnreadableFile; then nothing is written."""
+        """Examine the files and return the result, writing nothing. Raises UnreadableFile."""
         pieces = drop_redundant_logs([*self._read(files), *self._read_retained()])
         pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
         self.expect(self.total)
@@ -159,7 +159,7 @@ class ImportRun:
         return self.verdict
 
     def _pair(self, pieces: list[PageState]) -> dict[SheetId, RereadSheet]:
-        """Pair the upload with what was imported before; return the sheets that are reread."""
+        """Match uploaded rows with earlier imports; return the sheets imported unchanged before."""
         context = self.context
         rereads = find_rereads(context.township, context.year, self.verdict, self.merge)
         by_line = {
@@ -172,7 +172,7 @@ class ImportRun:
         return rereads
 
     def _is_superseded(self, piece: PageState) -> bool:
-        """Return whether the piece is from a kept copy of a sheet that has come again."""
+        """Return whether the table is from a stored copy of a sheet that is uploaded again."""
         if piece.workbook_id is None:
             return False
         origin = ImportedSheet(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
@@ -234,7 +234,7 @@ class ImportRun:
         return pieces
 
     def _read_retained(self) -> list[PageState]:
-        """Return pieces for the waiting lines of earlier workbooks."""
+        """Read the earlier workbooks again, and return their tables that have waiting rows."""
         workbook_context, pieces = build_workbook_context(self.context), []
         for index, retained in enumerate(self.along):
             self.progress(f"重读 {retained.file}")
@@ -380,9 +380,9 @@ class ImportRun:
     def _without_outdated(
         self, piece: PageState, examined_lines: list[ExaminedLine]
     ) -> list[ExaminedLine]:
-        """Drop the lines of a kept copy whose records this or an earlier upload has reworded.
+        """Return a reread earlier workbook's rows, except those whose records were corrected.
 
-        They would write the old values back, or wait on and return later as duplicates.
+        Those would write the old values back, or keep waiting and return later as duplicates.
         """
         corrections = self.context.corrections
         if piece.workbook_id is None:
@@ -403,7 +403,7 @@ class ImportRun:
         return [line for line in examined_lines if not any(map(is_outdated, line.drafts))]
 
     def _drop_wrong_lines(self, examined_lines: list[ExaminedLine], states: list[RowState]) -> None:
-        """A wrong line takes with it the new rows that it proposed, and what points at them."""
+        """Discard the new records of invalid rows, and mark rows that refer to them as invalid."""
         if RowState.WRONG not in states:
             return
         lost: set[int] = set()
@@ -426,7 +426,7 @@ class ImportRun:
 def _has_lost_its_record(
     piece: PageState, examined: ExaminedLine, origin: ImportedSheet, baseline: Baseline
 ) -> bool:
-    """Whether a line that gave its one record no longer finds it without a doubt."""
+    """Whether a reread row that once wrote a record no longer matches it with certainty."""
     model = BY_SLUG[piece.slug].model
     drafts = [draft for draft in examined.drafts if type(draft.row) is model]
     if len(drafts) != 1 or not piece.was_written(examined.line.row):
@@ -437,9 +437,10 @@ def _has_lost_its_record(
 
 
 def _is_undecided(draft: RowDraft) -> bool:
-    """Whether the line waits to be told what it is to its record.
+    """Whether the clerk has yet to say if the row corrects its matched record.
 
-    Noted as that record's source, it would overwrite it unasked when the file comes again.
+    Such a row is not saved as the record's source, or the next import of the file would overwrite
+    the record unasked.
     """
     choices = (choice for problem in draft.problems for choice in problem.choices)
     return draft.did is Did.SAME and any(one in (OTHER_RECORD, FURTHER_REPLY) for one in choices)
@@ -481,7 +482,7 @@ def _waiting_deputies(
 
 
 def _unattached_guesses(piece: PageState) -> Iterator[RowProblem]:
-    """Yield the questions of the open guesses that hold back no row."""
+    """Yield the unanswered questions about a table that block none of its rows."""
     for guess in piece.verdict.guesses:
         if not (guess.answer or guess.holds or guess.is_notice):
             yield RowProblem(guess.row, "", guess.as_problem(), register=piece.verdict.code or "")

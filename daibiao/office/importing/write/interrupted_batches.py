@@ -36,7 +36,7 @@ def revert_interrupted() -> None:
 
 
 def describe_incomplete(batch: ImportBatch) -> str:
-    """Return what happened to a cut batch and how to finish it; empty once that is done."""
+    """Return a message on how to finish an interrupted import; "" if it was imported again."""
     last = batch.rows.last()
     if last is None:
         return ""

@@ -47,7 +47,10 @@ class JobProgress:
 
 @dataclass(frozen=True)
 class CorrectedFile:
-    """A file corrected since the upload was last checked; its preview has `counted` changes."""
+    """The one file of a job whose reading was corrected since the last full preview.
+
+    `counted` is the number of replies and corrections that the file's own preview includes.
+    """
 
     file: str
     counted: int = 0
@@ -175,7 +178,7 @@ class ProgressReporter:
         self.report_status("读完，开始逐行核对")
 
     def report_status(self, message: str) -> None:
-        """Raises JobStopped, JobInterrupted."""
+        """Write the job's progress to its folder. Raises JobStopped, JobInterrupted."""
         if ShutdownFlag.now:
             raise JobInterrupted
         if (self._folder / STOP).exists():

@@ -23,8 +23,11 @@ from daibiao.records.catalogue import BY_CODE
 
 @dataclass
 class Withdrawals:
-    """`records` are to be voided. A changed plan withdraws what only it wrote and nobody edited;
-    anything else is listed once and stays unless a user says otherwise."""
+    """Decides which imported records to void because their rows have left a sheet.
+
+    `records` are to be voided. A file read again by a changed plan voids what only it wrote and
+    nobody edited; any other record is listed once and stays unless a user says otherwise.
+    """
 
     merge: MergeState
     decisions: RowDecisions
@@ -36,7 +39,7 @@ class Withdrawals:
     _listed: set[Model] = field(default_factory=set)
 
     def hold(self, lines: Iterable[ExaminedLine]) -> None:
-        """Note lines that are not written now: their records have not left the sheet."""
+        """Remember rows that are not written now, so that their records do not count as removed."""
         for examined in lines:
             title = examined.line.values.get(BY_CODE[examined.line.register].title)
             self._held_lines.add(examined.source)

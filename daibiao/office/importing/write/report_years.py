@@ -36,7 +36,7 @@ def year_named(tops: Iterable[Sequence[Sequence[str]]]) -> int | None:
 
 
 def find_main_years(years: Counter[int], asked: int) -> list[int]:
-    """The years in which most days of an import lie, the newest last; else the one asked for."""
+    """Return the years with at least a fifth of an import's dates, oldest first, or `[asked]`."""
     least = years.total() / MIN_SHARE_DIVISOR
     return sorted(year for year, days in years.items() if days >= least) or [asked]
 

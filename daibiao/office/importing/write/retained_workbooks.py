@@ -110,7 +110,10 @@ def record_waiting(
     retained: Sequence[RetainedWorkbook],
     wrote: Collection[int],
 ) -> None:
-    """Record the lines that still wait; `wrote` indexes the `retained` that gave rows."""
+    """Store the rows that still wait for other data, with their workbooks, for a later import.
+
+    `wrote` has the indexes of the `retained` workbooks from which this batch wrote rows.
+    """
     lines = group_by_workbook(waiting)
     for index, workbook in enumerate(retained):
         remaining = lines.pop(index, [])
@@ -147,7 +150,7 @@ def _create_entry(
 
 
 def release_batch(batch: ImportBatch) -> None:
-    """Remove what an undone batch retained, and reinstate what it replaced."""
+    """Delete an undone batch's stored workbooks, and make current those that it replaced."""
     KeptBook.objects.filter(batch=batch).delete()
     KeptBook.objects.filter(origin=batch).delete()
     LeftBook.objects.filter(replaced_by=batch).update(replaced_by=None)
@@ -156,7 +159,7 @@ def release_batch(batch: ImportBatch) -> None:
 
 
 def written_later(batch: ImportBatch) -> int | None:
-    """Return the later batch that wrote this batch's waiting lines, or None."""
+    """Return the id of a later batch that wrote rows this batch had left waiting, or None."""
     later = KeptBook.objects.filter(origin=batch, wrote=True, batch__undone_at=None)
     return later.order_by("-batch").values_list("batch", flat=True).first()
 
@@ -205,7 +208,7 @@ def log_opened(
 
 
 def sweep() -> None:
-    """Bytes that no source and no waiting line needs are removed."""
+    """Delete the stored workbook contents that no import still needs."""
     needed = set(KeptBook.objects.exclude(lines=[]).values_list("digest", flat=True))
     needed.update(LeftBook.objects.filter(**OPEN).values_list("digest", flat=True))
     current = Q(replaced_by=None) | Q(replaced_by__made_at__gt=timezone.now() - REPLACED_RETENTION)

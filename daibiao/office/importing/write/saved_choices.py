@@ -20,7 +20,7 @@ from daibiao.records.catalogue import BY_CODE
 
 
 class SavedChoice(NamedTuple):
-    """One item of the list; `key` is what `forget` takes."""
+    """A remembered plan or reply, as listed for the user; `key` is what `forget` takes."""
 
     key: str
     kind: str
@@ -35,13 +35,13 @@ def newest_plans(**where: object) -> list[SavedPlan]:
 
 
 def plans_for(township: Township) -> list[SheetPlan]:
-    """Return the town's own plans, then its county's."""
+    """Return the saved plans for reading sheets: the township's own, then its county's."""
     shared = CountyPlan.objects.filter(county=township.county_id).values_list("plan", flat=True)
     return load_plans([*(saved.plan for saved in newest_plans(batch__township=township)), *shared])
 
 
 def save_plans(batch: ImportBatch, plans: Iterable[SheetPlan]) -> None:
-    """Keep the plans; one that is no longer edited cancels its earlier versions."""
+    """Save the user's sheet plans for later imports; an unedited one cancels its old versions."""
     for plan in plans:
         plan.key = plan.key[:32] or secrets.token_hex(8)
         read = {BY_CODE[t.register].name for t in plan.tables if t.register and t.status == "read"}
@@ -85,7 +85,10 @@ def forget(*, township: Township, key: str, by: Author) -> None:
 
 
 def _forget_answers(township: Township, word: str) -> None:
-    """Drop a word with the row answers of its column, which repeat it; or all row answers."""
+    """Forget a word's meaning and the replies for single rows that repeat it.
+
+    Without `word`, forget every remembered reply that is not a word's meaning.
+    """
     ending = ":{3}:{2}".format(*word.split(":")) if word else ""
     for batch in ImportBatch.objects.filter(township=township).select_for_update():
         if not word or word in batch.answers:
@@ -99,7 +102,7 @@ def _forget_answers(township: Township, word: str) -> None:
 
 @transaction.atomic
 def share_plan(*, county: County, saved: int, by: Author) -> None:
-    """Hand a town's plan to all towns, less what concerns its own rows. Raises NotAllowed."""
+    """Share a town's import plan with its county, less row-specific parts. Raises NotAllowed."""
     by.must_write_county(county.pk)
     for source in SavedPlan.objects.filter(pk=saved, batch__township__county=county):
         for plan in load_plans([source.plan]):
@@ -118,7 +121,7 @@ def share_plan(*, county: County, saved: int, by: Author) -> None:
 
 @transaction.atomic
 def unshare_plan(*, county: County, shared: int, by: Author) -> None:
-    """Raises NotAllowed."""
+    """Stop sharing an import plan with the county's townships. Raises NotAllowed."""
     by.must_write_county(county.pk)
     for plan in CountyPlan.objects.filter(county=county, pk=shared):
         _log("forget", CountyPlan, plan.name, by)

@@ -23,9 +23,11 @@ _METADATA_FIELDS = {"fingerprint", "reason", "alternatives", "set_aside", "confi
 
 @dataclass(frozen=True)
 class RereadSheet:
-    """Earlier imports of the same bytes, newest first, and what the sheet fed then and now.
+    """A sheet of a file that was imported before, byte for byte.
 
-    `same_lines`: line numbers still mean the same, as the direction has not changed.
+    `origins` are those imports, newest first; `registers` and `registers_now` the codes of the
+    registers that it gave rows to. `same_lines`: the layout is unchanged, so row numbers still
+    match.
     """
 
     origins: list[ImportedSheet]
@@ -49,7 +51,7 @@ def superseded_digests(township: Township) -> set[str]:
 
 
 def content_of(source: ImportSource) -> bytes:
-    """Raises NotKept."""
+    """Return the stored bytes of an imported workbook. Raises NotKept."""
     sweep()  # data that was erased a moment ago must not come back
     stored = BookBytes.objects.filter(digest=source.digest).first()
     if stored is None or not stored.content:
@@ -60,7 +62,7 @@ def content_of(source: ImportSource) -> bytes:
 def find_rereads(
     township: Township, year: int, verdict: ImportVerdict, merge: MergeState
 ) -> dict[SheetId, RereadSheet]:
-    """Return the sheets that were imported before, byte for byte; `merge` learns their lineage."""
+    """Return the sheets whose very file was imported before; record those imports in `merge`."""
     digests = {plan.digest for file in verdict.files for plan in file.plans}
     in_year = ImportSource.objects.filter(batch__township=township, batch__year=year)
     sources, found = list(in_year.filter(batch__undone_at=None, digest__in=digests)), {}
@@ -87,7 +89,7 @@ def find_rereads(
 
 
 def find_versions(verdict: ImportVerdict, merge: MergeState) -> None:
-    """Sort each sheet's lineage into other tables, its versions, and the same file."""
+    """Record in `merge` which related earlier sheets are versions of each sheet, or its file."""
     for file in verdict.files:
         for plan in file.plans:
             sheet, new, was_read = (file.path, plan.sheet), _headers([plan]), False
@@ -131,7 +133,10 @@ def _registers(file: FileVerdict) -> dict[str, list[str]]:
 
 
 def _has_same_layout(source: ImportSource, verdict: ImportVerdict) -> bool:
-    """An export repeats a workbook's records too, but is no version of it."""
+    """Whether an uploaded file has the earlier workbook's content, name or column headings.
+
+    An export repeats a workbook's records too, but is no version of it.
+    """
     plans = [plan for file in verdict.files for plan in file.plans]
     old = [table.fingerprint.header for plan in load_plans(source.plans) for table in plan.tables]
     new = [table.fingerprint.header for plan in plans for table in plan.tables]

@@ -78,7 +78,7 @@ def screen(
     context: ImportContext,
     decisions: RowDecisions,
 ) -> Iterator[PageState]:
-    """Add each table's verdicts to its file, and yield the pages that are to be imported."""
+    """Add every table's result to its file, and yield the tables to import with their questions."""
     tables = [_Table(file, one, at) for file, one in readings for at in range(len(one.pages))]
     _weigh(tables, context)
     vouched = _vouched_folders(tables)
@@ -160,7 +160,7 @@ def _roster_pages(pages: list[ImportPage]) -> list[ImportPage]:
 
 
 def _vouched_folders(tables: list[_Table]) -> set[PurePosixPath]:
-    """Return the folders of which, or of the whole upload, most tables are the congress's."""
+    """Return the folders where most tables are clearly the congress's; all if most overall are."""
     read = [table for table in tables if any(page.register for page in table.pages)]
     every = Counter(table.folder for table in read)
     own = Counter(table.folder for table in read if table.evidence.support is TableSupport.OWN)
@@ -175,7 +175,11 @@ def _vouched_folders(tables: list[_Table]) -> set[PurePosixPath]:
 def _ask_whose(
     table: _Table, context: ImportContext, decisions: RowDecisions, *, vouched: bool
 ) -> None:
-    """Ask about a table without evidence, and leave it unread until a user vouches for it."""
+    """Ask whether to import a table that may not be the People's Congress's.
+
+    It stays unread until the clerk confirms it. Without strong evidence against it, a table in a
+    `vouched` folder or one imported before is read all the same.
+    """
     (support, doubt), plan, sheet = table.evidence, table.plan, table.reading.plan.sheet
     if support is TableSupport.OWN:
         return
@@ -233,7 +237,10 @@ def _add_verdict(table: _Table, page: ImportPage) -> SheetVerdict:
 def _add_guesses(
     piece: PageState, table: _Table, own: list[TableGuess], decisions: RowDecisions
 ) -> None:
-    """Give a piece its table's guesses and its page's; those of the table are shown once."""
+    """Answer the `own` assumptions from replies, and attach them and the table's to `piece`.
+
+    A table that gives rows to several registers shows its assumptions under only one.
+    """
     for guess in own:
         decisions.settle(guess, piece.file, piece.page.sheet)
     piece.guesses = [*table.guesses, *own]

@@ -62,7 +62,7 @@ def record_leftovers(
 
 
 def _unwritten_lines(file: FileVerdict) -> Iterator[tuple[object, ...]]:
-    """Yield the entries of the rows left; what no deputy proposed is no deputy's suggestion."""
+    """Yield (sheet, register, row) of each unwritten row, plus FOREIGN if no deputy proposed it."""
     foreign = {
         (sheet.sheet, sheet.register, asked.row)
         for sheet in file.sheets
@@ -74,7 +74,7 @@ def _unwritten_lines(file: FileVerdict) -> Iterator[tuple[object, ...]]:
 
 
 def _is_same(before: LeftBook, file: FileVerdict, workbook: PackedFile) -> bool:
-    """The same bytes, or a newer copy of the book: it repeats rows that are written already."""
+    """Whether an uploaded file is the earlier workbook, or a newer copy under the same name."""
     repeats = any(sheet.counts["same"] for sheet in file.sheets)
     return before.digest == workbook.digest or (before.file == file.path and repeats)
 
@@ -121,7 +121,7 @@ def files_of(left: UnwrittenWork) -> list[tuple[str, bytes]]:
 
 @transaction.atomic
 def close(*, township: Township, year: int, by: Author) -> int:
-    """Give up the remaining rows and return their number. Raises NotAllowed."""
+    """Stop tracking a year's unwritten import rows; return how many. Raises NotAllowed."""
     by.must_write(township.pk)
     left = left_in(township, year)
     notes = [

@@ -82,7 +82,7 @@ class PlanEditor:
         return self.plan != self._reading.plan
 
     def result(self) -> SheetPlan:
-        """Raises PlanError."""
+        """Return the edited plan, after validating it by a trial read. Raises PlanError."""
         if self.plan.tables:
             self.table.edited, self.table.rules = True, None
             validate(self.table)
@@ -172,7 +172,7 @@ class PlanEditor:
             table.columns = [c for c in table.columns if c.origin == "user" and not c.block]
 
     def set_frame(self, frame: TableFrame) -> None:
-        """Move the table. Tables that nobody edited give way where it now covers them."""
+        """Set the table's range and layout, and drop unedited tables that it newly covers."""
         table = self.table
         if all(getattr(table, name) == value for name, value in vars(frame).items()):
             return
@@ -195,7 +195,7 @@ class PlanEditor:
         table.title_row = max((row for row in above if row < table.first_row), default=0) + 1
 
     def set_columns(self, uses: Mapping[str, str]) -> None:
-        """Set or confirm uses by column name. Several that are given one field are combined."""
+        """Set or confirm each column's field, by column name; columns given one field combine."""
         table = self.table
         chosen = {column.name: uses.get(column.name, column.use) for column in table.columns}
         changes = Counter(chosen[c.name] for c in table.columns if chosen[c.name] != c.use)
@@ -207,7 +207,7 @@ class PlanEditor:
             column.confirmed = column.confirmed or column.name in uses
 
     def _combining_operator(self, use: str) -> Operator | None:
-        """Return the step that makes one field of several columns. Amounts need none."""
+        """Return the operator that combines columns into this field; amounts need none."""
         if not self.table.register or self.table.blocks != "none":
             return None
         schema = register_schema(self.table.register)
@@ -243,9 +243,9 @@ class PlanEditor:
             one.words = {word: text for word, text in merged.items() if text is not None}
 
     def set_constant(self, field: str, text: str, rows: Collection[int] | None = None) -> None:
-        """Give a field a text in these rows: in all if empty, in those it has if None.
+        """Set a fixed text for a field in `rows`: all rows if empty, the same as before if None.
 
-        Other rows keep their text. No text clears the field in all rows.
+        Other rows keep their text. An empty text clears the field in all rows.
         """
         if not all(map(self.table.covers, rows or ())):
             raise PlanError("要补填的行不在这张表里，请核对行号。")
@@ -261,11 +261,14 @@ class PlanEditor:
         self.table.constants = {name: value for name, value in constants.items() if value}
 
     def set_event_kind(self, title: str, name: str) -> None:
-        """Give the rows of a log that have this title one of `KIND_NAMES`."""
+        """Set the event kind, one of `KIND_NAMES`, of an activity log's rows with this title."""
         self.table.event_kinds[title] = name
 
     def set_fact(self, name: str, was: str, choice: str) -> None:
-        """Change what a `TableFact` of that name says from one of its options to another."""
+        """Change a choice that applies to the whole table, from `was` to `choice`.
+
+        `name` is a field that has no column, or a date above the table that is assigned to a field.
+        """
         table = self.table
         columns = BY_CODE[table.register].columns if table.register else ()
         headed = {column.heading: column.field for column in columns}
@@ -291,13 +294,16 @@ class PlanEditor:
 
     @property
     def switched_on(self) -> set[str]:
-        """The presets, rules and rewrites that are in force, and "related" if that is."""
+        """The names of the enabled reshapings and rules, as `set_switches` takes them."""
         table, plan = self.table, self.plan
         present = {*(table.presets or ()), *(table.rules or ()), *plan.rewrites, "related"}
         return present - {*table.disabled, *plan.disabled, *(() if table.related else ["related"])}
 
     def set_switches(self, enabled: Collection[str]) -> None:
-        """Keep the named presets, rules and rewrites, and "related"; switch the others off."""
+        """Enable the named reshapings and rules, and disable all others.
+
+        The name "related" lets the table's rows go to other registers too.
+        """
         table, plan = self.table, self.plan
         if self.switched_on == {*enabled}:
             return

@@ -89,7 +89,10 @@ def _correct(
 
 
 def _apply(editor: PlanEditor, line: ReadingCorrection, uses: dict[str, str]) -> None:
-    """Make one correction. Uses are collected, since columns combine only if set together."""
+    """Apply one correction to the plan, or add it to `uses` if it assigns a column.
+
+    Columns are combined into one field only if they are assigned together.
+    """
     if line.kind == REGISTER:
         _set_register(editor, line.answer)
         return
@@ -125,7 +128,7 @@ def _set_register(editor: PlanEditor, answer: str) -> None:
 
 
 def _meaning(editor: PlanEditor, line: ReadingCorrection) -> str:
-    """Return the text that a plan has for the answer about a word."""
+    """Return the text to read in place of a cell's word, from the clerk's correction."""
     if line.answer == EMPTY_MEANING:
         return ""
     flags = {text: flag for flag, text in SECRECY_EFFECTS.items()}

@@ -23,11 +23,11 @@ class Effects:
         self.source, self.plan, self.shaped = source, plan, shaped
 
     def of_rule(self, name: str) -> int | None:
-        """Return the number of cells, or None if it cannot be told."""
+        """Return how many cells a row rule changes; None if the table is too large or fails."""
         return self._count(replace(self.plan, disabled=[*self.plan.disabled, name]))
 
     def of_preset(self, name: str) -> int | None:
-        """Return the number of cells, or None if it cannot be told."""
+        """Return how many cells a built-in reshaping changes; None if that cannot be counted."""
         return self._count(replace(self.plan, disabled=[*self.plan.disabled, name], rules=None))
 
     def _count(self, without: TablePlan) -> int | None:

@@ -81,7 +81,7 @@ _NAMES = (Kind.PERSON, Kind.VILLAGE, Kind.HOME, Kind.UNIT)
 
 @dataclass
 class ColumnWord:
-    """`meaning` is how the word is read now, `chosen` a user's choice or None."""
+    """A distinct text in a column: `meaning` is how it is read, `chosen` a user's choice."""
 
     text: str
     count: int
@@ -101,7 +101,7 @@ class ColumnWord:
 
 @dataclass
 class PlanSwitch:
-    """A reshaping or rule that can be switched off; `cells` that it changes, if that is known."""
+    """A reshaping or rule that can be switched off; `cells` counts its changes, if known."""
 
     name: str
     label: str
@@ -115,8 +115,9 @@ class PlanSwitch:
 
 @dataclass
 class ColumnView:
-    """`options` are the possible meanings of its words, with labels; none if any text will do.
+    """A sheet's column as the import preview shows it, with its field and distinct words.
 
+    `options` are the possible meanings of its words, with labels; none if any text will do.
     `other_use` names the field that a second register or a sum reads from it.
     """
 
@@ -143,7 +144,7 @@ class ColumnView:
 
     @property
     def needs_a_look(self) -> bool:
-        """Whether a word is open or chosen, or is new and does not mean itself (男 → 男)."""
+        """Whether a word's meaning is in question or user-set, or is new and unlike the word."""
         return any(
             word.is_open or word.chosen is not None or (word.is_new and not word.is_plain)
             for word in self.words
@@ -157,7 +158,10 @@ class ColumnView:
 
 @dataclass
 class CellView:
-    """`role` is outside, header, read, remark or ignored; `was` the text before an edit."""
+    """A sheet's cell as the import preview shows it; `was` is its text before an edit.
+
+    `role` is outside, header, read, remark or ignored.
+    """
 
     column: int
     name: str
@@ -183,7 +187,7 @@ class RowView:
 
     @property
     def has_one_text(self) -> bool:
-        """Whether its text may run over the empty cells beside it, as a title does."""
+        """Whether just one cell has text, which may then overflow its cell as a title does."""
         return sum(bool(cell.text) for cell in self.cells) == 1
 
 
@@ -212,7 +216,10 @@ def _options_of(code: str, name: str) -> list[tuple[str, str]]:
 
 
 class PlanOverlay:
-    """`summaries` are the stored `TableSummary` of each register that the table feeds."""
+    """Display data for the import preview: a sheet's cells, marked with how a table is read.
+
+    `summaries` are the stored `TableSummary` of each register that gets rows from the table.
+    """
 
     def __init__(
         self, reading: SheetReading, table: int, summaries: Sequence[Mapping[str, Any]] = ()
@@ -248,7 +255,7 @@ class PlanOverlay:
 
     @cached_property
     def constants(self) -> list[tuple[str, str, str, str]]:
-        """The field, its heading, its text and, in words, the rows that it is limited to."""
+        """Each field with a fixed text, as (field, heading, text, its rows as "第4行的" or "")."""
         texts, rows = self.plan.constants, self.plan.constant_rows
         where = {name: f"第{'、'.join(map(str, numbers))}行的" for name, numbers in rows.items()}
         return [(n, label, texts[n], where.get(n, "")) for n, label in self.fields if n in texts]
@@ -259,7 +266,7 @@ class PlanOverlay:
 
     @property
     def step_columns(self) -> list[str]:
-        """The columns on which a further step can work."""
+        """The names of the columns to which the user can apply another reshaping step."""
         if self.shaped is None:
             return []
         place = cut_table(self.reading.source, self.plan).place
@@ -331,7 +338,7 @@ class PlanOverlay:
 
     @cached_property
     def _reshaped_columns(self) -> dict[str, list[int]]:
-        """By applied preset, the indexes of the columns that it changes."""
+        """The indexes of the columns that each applied built-in reshaping changes, by its name."""
         if self.shaped is None or not self.shaped.presets:
             return {}
         source, found = self.reading.source, {}
@@ -345,13 +352,13 @@ class PlanOverlay:
 
     @property
     def reshapings(self) -> list[PlanSwitch]:
-        """The applied rewrites and presets that stand beside no single column."""
+        """The applied reshapings that are not already shown beside a column."""
         beside = {one.name for view in self.columns.values() for one in view.reshapings}
         names = (REWRITE_LABELS | PRESET_LABELS).keys() - beside
         return [one for one in self.switches if one.is_on and one.name in names]
 
     def _add_states(self, view: ColumnView) -> None:
-        """Give a column what the summaries say: its words that set a state, and a second use."""
+        """Fill in a column's status words, and any use of it by a sum or a second register."""
         plan = view.plan
         own = register_schema(self.plan.register or "").field(plan.use)
         view.is_money = own is not None and own.kind is Kind.MONEY
@@ -388,14 +395,14 @@ class PlanOverlay:
 
     @property
     def guessed(self) -> list[str]:
-        """The columns whose field is a guess, in words."""
+        """A phrase for each column whose field was guessed: “到会”读作实到."""
         labels, plans = dict(self.fields), (view.plan for view in self.columns.values())
         guessed = (c for c in plans if c.is_guessed and c.use in labels and not c.block)
         return [f"“{column.name}”读作{labels[column.use]}" for column in guessed]
 
     @property
     def other_counted(self) -> list[str]:
-        """The other columns of numbers whose field has another name, in words."""
+        """A phrase for each number column added to a sum, or read as a field of another name."""
         schema = register_schema(self.plan.register or "") if self.columns else None
         named = {one["field"] for summary in self._summaries for one in summary["fields"]}
         texts = []
@@ -412,7 +419,7 @@ class PlanOverlay:
 
     @cached_property
     def _added_to(self) -> dict[int, str]:
-        """By column index, the heading of the field whose sum takes in a column without a use."""
+        """By index of an unassigned column, the heading of the field to which it is added."""
         own = (page for page in self._pages if page.register == self.plan.register)
         labels = dict(self.fields)
         return {at: labels[name] for page in own for at, name in page.added_columns.items()}
@@ -450,7 +457,7 @@ class PlanOverlay:
 
     @property
     def heads(self) -> list[tuple[str, ColumnView | None]]:
-        """Each column's letter and, unless the table is sideways, its use."""
+        """Each column's letter and its `ColumnView`, which is None in a sideways table."""
         return [
             (column_letter(at), None if self.sideways else self._in_sheet.get(at))
             for at in range(self.width)
@@ -504,9 +511,10 @@ class PlanOverlay:
             yield view
 
     def supply(self, rows: list[RowView]) -> list[str]:
-        """Add to the rows the values that stand in none of their cells.
+        """Add to the preview's rows the imported values that no cell of theirs shows.
 
-        A value of an empty cell becomes its meaning. Returns the headings of the added columns.
+        The value read for an empty cell becomes the cell's `meaning`; other values go in added
+        columns, whose headings are returned.
         """
         page = next((page for page in self._pages if page.register == self.plan.register), None)
         if not rows or page is None or page.layout != "table" or self.plan.layout != "table":

@@ -12,7 +12,7 @@ SHARING_EVENTS = frozenset({"activities", "trainings", "inspections"})
 
 
 def files_to_preview(job: ImportJob, file: str) -> set[str]:
-    """Return `file` and the files that its lines rest on; all of them if it holds the roster."""
+    """Return `file` and the uploaded files needed to preview it; all if it has the roster."""
     names = {name for name, *_ in job.files}
     tables = job.sheets.filter(round=job.round, register__in=BY_CODE)
     slugs = {(name, BY_CODE[code].slug) for name, code in tables.values_list("file", "register")}

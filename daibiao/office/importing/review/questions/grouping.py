@@ -18,7 +18,7 @@ PER_ROW_LABEL = "按各行的建议"
 
 @dataclass(slots=True)
 class GroupedQuestion:
-    """``first`` is the first row that asks, in that file and sheet."""
+    """One import question with all the rows that raise it; `first` is the first such row."""
 
     first: RowProblem
     file: str
@@ -49,7 +49,7 @@ class GroupedQuestion:
 
     @property
     def message(self) -> str:
-        """The question; one about guesses lists their words and effects, with the rows of each."""
+        """The question's text; for guessed values it lists each wording, its result and rows."""
         problem = self.first.problem
         if len(self.totals) > 1:
             more = "等" if self.totals[MAX_LISTED_WORDINGS:] else ""
@@ -115,7 +115,7 @@ class GroupedQuestion:
 
 
 class GroupedQuestions:
-    """Gathers what the rows of an import ask."""
+    """The questions of an import, with the rows that raise the same question grouped."""
 
     def __init__(self) -> None:
         self._by_mark: dict[str, GroupedQuestion] = {}

@@ -50,9 +50,9 @@ MAX_SHOWN_CHARS = 60
 
 
 class PreviewRecorder:
-    """An import listener that stores the sheets, rows and questions of the job's next round.
+    """An import listener that stores the sheets, rows and questions of a job's next preview.
 
-    With `only_file` it stores those of one file, as the FILE_ROUND.
+    With `only_file` it stores those of one file, under the number FILE_ROUND.
     """
 
     def __init__(self, job: ImportJob, reporter: ProgressReporter, only_file: str = "") -> None:
@@ -229,7 +229,7 @@ def format_cell_value(register: str, name: str, value: Any) -> str:
 
 
 def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
-    """The register's columns that the sheet has, in the register's order."""
+    """Return [field, heading, is numeric] for each column of the register that the sheet has."""
     if code not in BY_CODE:
         return []
     return [
@@ -272,7 +272,7 @@ def serialize_problem(register: str, problem: LineProblem, *, answered: bool) ->
 
 @cache
 def _may_stay_empty(register: str, name: str) -> bool:
-    """Whether a row can be written without it; then 照原样 is an answer."""
+    """Whether a record can be saved with this field empty, so that 照原样 is a valid reply."""
     table: Any = BY_CODE[register].model
     *path, last = name.split("__")
     try:

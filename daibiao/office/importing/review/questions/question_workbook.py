@@ -56,7 +56,7 @@ class NotOurQuestions(Refused):
 
 
 def write_questions(verdict: ImportVerdict, path: Path, answered: Path | None = None) -> None:
-    """Write the workbook, with the answers and corrections of the workbook that was `answered`."""
+    """Write an import's questions to a workbook, keeping the replies in the file `answered`."""
     earlier = _read_answered_lines(answered) if answered else {}
     corrections = read_corrections(answered) if answered else []
     per_row = (
@@ -79,7 +79,7 @@ def write_questions(verdict: ImportVerdict, path: Path, answered: Path | None = 
 def _with_answers(
     rows: Iterable[Row], answered: dict[Place, Line], headings: Sequence[str]
 ) -> Iterator[Row]:
-    """Yield the rows with their earlier answers, then the answered lines that are not asked."""
+    """Yield the question rows with earlier replies filled in, then the replies left over."""
     left = dict(answered)
     for row in rows:
         line = dict(zip(headings, row, strict=True))
@@ -114,7 +114,7 @@ def _table(tab: str, title: str, heading: Sequence[str], lines: Iterable[Row]) -
 
 
 def with_choices(message: str, choices: Sequence[str]) -> str:
-    """Return the question with the only answers that it takes, if there are such."""
+    """Return a question's text with its allowed replies appended, if it has any."""
     return f"{message}（请答复“{'”或“'.join(choices)}”）" if choices else message
 
 
@@ -131,7 +131,7 @@ def line_of(file: str, sheet: str, asked: RowProblem, reply: str = "") -> Row:
 
 
 def question_line(question: GroupedQuestion) -> Row:
-    """The cells of a question of many rows, in the order of ``HEADING``, with the first row."""
+    """Return a grouped question's workbook cells in `HEADING` order, located at its first row."""
     line = list(line_of(question.file, question.sheet, question.first))
     if not question.first.problem.key:
         line[HEADING.index(MESSAGE)] = question.message_with_own_heading
@@ -141,9 +141,9 @@ def question_line(question: GroupedQuestion) -> Row:
 
 
 def read_answers(path: Path) -> dict[Place, str]:
-    """Answers by file, sheet, row and cell, or for all rows with a question; no empty ones.
+    """Return the replies in a filled questions workbook, by (file, sheet, row, cell).
 
-    Raises NotOurQuestions.
+    A reply for all rows has the key from `all_rows_place`. Raises NotOurQuestions.
     """
     return {place: line[ANSWER] for place, line in _read_answered_lines(path).items()}
 

@@ -38,7 +38,7 @@ TOP_LINES = 10
 
 
 class ReadingCorrection(NamedTuple):
-    """A filled line of the sheet; `table` counts from 1."""
+    """A user's correction of a table's reading, from the 读法 sheet; `table` counts from 1."""
 
     file: str
     sheet: str
@@ -54,7 +54,10 @@ class ReadingCorrection(NamedTuple):
 def build_reading_sheet(
     verdict: ImportVerdict, corrections: Sequence[ReadingCorrection] = ()
 ) -> SheetTable:
-    """Return the sheet. The `corrections` made so far come first, so later ones override them."""
+    """Return the 读法 sheet, which shows how each table was read and takes corrections.
+
+    The `corrections` made so far come first, so later ones override them.
+    """
     lines = (
         (file.path, sheet.sheet, str(sheet.table + 1), *line, "", "")
         for file in verdict.files
@@ -74,7 +77,10 @@ def _lines_of(sheet: SheetVerdict) -> Iterator[Sequence[str]]:
 
 
 def _summary_lines(summary: TableSummary) -> Iterator[Sequence[str]]:
-    """A second register of a table follows from the first, so only its words can be changed."""
+    """Yield the 读法 sheet's rows for a table: its register, columns, words and fields.
+
+    A table's second register follows from the first, so only its words are listed for correction.
+    """
     if summary.is_main:
         yield REGISTER, "", "", BY_CODE[summary.register].name
     for column in summary.columns:
@@ -90,7 +96,7 @@ def _summary_lines(summary: TableSummary) -> Iterator[Sequence[str]]:
 
 
 def read_corrections(path: Path) -> list[ReadingCorrection]:
-    """Return the lines of the workbook's sheet of readings that have an answer."""
+    """Return the corrections that a user entered on a questions workbook's 读法 sheet."""
     corrections = []
     for sheet in read(path):
         rows = [[as_text(cell) for cell in row] + [""] * len(HEADINGS) for row in sheet.rows]

@@ -33,7 +33,7 @@ YearFigures = dict[str, list[tuple[str, str, str]]]
 
 
 def previewed_values(job: ImportJob, number: int) -> dict[str, str]:
-    """Return the figures that are stored with round `number`, by their codes."""
+    """Return the values of the statistics stored with preview `number`, by figure code."""
     sheets = job.sheets.filter(round=number)
     return {one["code"]: one["value"] for sheet in sheets for one in sheet.figures}
 
@@ -41,10 +41,10 @@ def previewed_values(job: ImportJob, number: int) -> dict[str, str]:
 def record_figures(
     job: ImportJob, number: int, evaluated: EvaluatedImport, earlier: dict[str, str] | None = None
 ) -> None:
-    """Store its register's figures of the year on each sheet of round `number`.
+    """Store on each sheet of preview `number` its register's statistics, by a trial write.
 
     `before` is the stored value, `value` the one after the import, and `was` that of the `earlier`
-    preview, by default the round before. This uses up `evaluated`.
+    preview, by default the previous one. `evaluated` cannot be used afterwards.
     """
     if _is_too_large(evaluated):
         return
@@ -79,7 +79,7 @@ def record_figures(
 
 @contextmanager
 def watching_earlier_years(evaluated: EvaluatedImport) -> Iterator[None]:
-    """Name in the verdict the earlier years whose figures the enclosed write moves."""
+    """Record in the import's result how the enclosed write changes earlier years' statistics."""
     township, year, verdict = evaluated.context.township, evaluated.context.year, evaluated.verdict
     # Last year may have been typed in, without a report year or an import to show for it.
     years = {year - 1} if verdict.counts["changed"] else set()
@@ -128,7 +128,10 @@ def _count(
 
 
 def count_year_after(evaluated: EvaluatedImport) -> YearFigures:
-    """Count the figures that the imported registers would have. This uses up `evaluated`."""
+    """Return the statistics that the import would give, by a write that is rolled back.
+
+    Empty if the import is too large or the write fails. `evaluated` cannot be used afterwards.
+    """
     if _is_too_large(evaluated):
         return {}
     context = evaluated.context

@@ -35,7 +35,10 @@ BY_EVENT_KIND = {register.event_kind: register for register in REGISTERS if regi
 
 @dataclass(frozen=True)
 class Overwrite:
-    """An import replaced the values `old` of `row` with `new`; `note.pk` is its public number."""
+    """A record that an import overwrote with a different one: `old` and `new` are its values.
+
+    `note.pk` is the number by which users refer to it.
+    """
 
     note: ImportedRow
     row: Model
@@ -93,7 +96,7 @@ def find_overwrites(township: int | None = None) -> Iterator[Overwrite]:
 
 
 def is_missing(overwrite: Overwrite) -> bool:
-    """Return False if the old record has been entered again, or its household was erased."""
+    """Return whether an overwritten record is still absent: not entered again, nor erased."""
     table, old, township = type(overwrite.row), overwrite.old, overwrite.note.batch.township_id
     household = old.get("household_id")
     if household and RowTimeline(Household(pk=household), township).is_erased:
@@ -140,7 +143,7 @@ def _columns(note: ImportedRow) -> tuple[str, ...]:
 
 
 def _identity_change(note: ImportedRow) -> Overwrite | None:
-    """Return the states around a change that replaced an identifying value; else None."""
+    """Return the old and new values if an import changed an identifying column; else None."""
     table = _tables()[note.table]
     columns = (*key_columns(table), *distinguishing_columns(table)[:1])
     if all(note.before.get(name) in BLANK for name in columns):

@@ -18,9 +18,10 @@ _TABLE = Suggestion._meta.label
 
 
 def published_by_tick(township: Township) -> QuerySet[Suggestion]:
-    """Return the imported suggestions that are public since an unknown day, and not reviewed yet.
+    """Return the suggestions that an old import made public by a 是否公开 column, for review.
 
-    A tick gave the year alone, which is stored as 1 January.
+    Such a column gave only the year of publication, stored as 1 January. Suggestions already
+    confirmed as public are left out.
     """
     imported = ImportedRow.objects.filter(table=_TABLE, batch__township=township)
     kept = Entry.objects.filter(table=_TABLE, verb=_KEPT, township=township.pk, row__isnull=False)

@@ -66,9 +66,9 @@ class RestoreOutcome:
 
 
 def restore(*, numbers: Iterable[int], by: Author) -> RestoreOutcome:
-    """Restore these overwrites, each in its own transaction; settled ones are skipped.
+    """Restore the overwritten records with these numbers, each in its own transaction.
 
-    Raises NotAllowed.
+    Those already restored or dismissed are skipped. Raises NotAllowed.
     """
     outcome, detector = RestoreOutcome(), OverwriteDetector()
     for number in sorted(numbers):
@@ -93,7 +93,7 @@ def dismiss(*, numbers: Iterable[int], by: Author) -> int:
 def _review(
     number: int, detector: OverwriteDetector, by: Author, *, restored: bool
 ) -> Overwrite | None:
-    """Record the decision on an overwrite and return it; None if it is not open."""
+    """Mark an overwrite as restored or dismissed and return it; None if it needs no decision."""
     note = changes().select_for_update(of=["self"]).filter(pk=number, restored=None).first()
     if note is None:
         return None
@@ -113,7 +113,7 @@ def _review(
 
 
 class _Splitter:
-    """Divides a row and its related rows at the moment of one overwrite."""
+    """Separates an overwritten record from its replacement, dividing their related rows."""
 
     def __init__(self, overwrite: Overwrite, detector: OverwriteDetector, by: Author) -> None:
         self.overwrite, self.by = overwrite, by.asked_already()
@@ -127,7 +127,7 @@ class _Splitter:
         self.start = previous.moment if previous else START
 
     def split(self, row: Model, old: dict[str, Any]) -> None:
-        """Write a new row with the values `old` and give it its share of what refers to `row`."""
+        """Save `old` as a new row, and give it the related rows from before the overwrite."""
         restored = type(row)(**old)
         self._save(restored, f"恢复被第{self.batch.pk}批导入覆盖的记录")
         self._copy_source(row, restored)
@@ -166,7 +166,7 @@ class _Splitter:
                 self._save(table(**values | {column: restored.pk}))
 
     def _reset_manual_edits(self, row: Model) -> None:
-        """Take off the replacement what people had entered for the old record, like its reply."""
+        """Revert on the replacing record the edits that users made for the overwritten one."""
         table, timeline = type(row), RowTimeline(row, self.township)
         notes = changes().filter(table=row._meta.label, row=row.pk)
         imported = {entry.pk for entry in map(timeline.entry_of, notes) if entry}

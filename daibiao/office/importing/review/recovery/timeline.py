@@ -32,7 +32,7 @@ class RowTimeline:
         self.entries = unmasked_history_of([(row._meta.label, row.pk)])
 
     def offset(self, entry: Entry) -> int:
-        """Return what joining another office has added to all keys since the entry."""
+        """Return the amount added to all ids since the entry by a merge into another office."""
         return self.township - (entry.township or self.township)
 
     def moment(self, entry: Entry) -> Moment:

@@ -107,7 +107,7 @@ class RowMatcher:
             self._agreeing.add(table, [draft for draft in group if draft.did is Did.ADDED])
 
     def _settle_each(self, table: type[Model], group: list[RowDraft], *, all_valid: bool) -> None:
-        """With `all_valid`, the new rows have already passed validation together."""
+        """Merge each draft with its record and validate it; `all_valid` skips checking new rows."""
         matched = [d for d in group if d.known is not None and d.known.pk and d.twin is None]
         unsealer = Unsealer()
         for draft in matched:
@@ -133,7 +133,7 @@ class RowMatcher:
                 difference.draft.did = Did.CHANGED
 
     def _corrects_presence(self, draft: RowDraft) -> bool:
-        """Whether a sheet that alone put a deputy on a roll now says otherwise: he was on leave."""
+        """Whether the only sheet that gave an attendance now changes it, as present to on leave."""
         differs = vars(draft.row)["presence"] != vars(draft.target)["presence"]
         return differs and self._merge.owns(draft.source[:2], draft.target)
 
@@ -165,7 +165,7 @@ class RowMatcher:
         self._load_known(table, waiting)
 
     def _look_up_partial(self, table: type[Model], group: list[RowDraft]) -> None:
-        """Give the drafts that equal no record the one that they describe in part."""
+        """Match drafts without an exact key match to a compatible or similarly worded record."""
         uid, taken = self._context.uid, self._taken[table, *group[0].source[:2]]
         taken.update(uid(draft.known) for draft in group if draft.known is not None)
         # Reworded titles come last, so that they take no record from a row that names it exactly.
@@ -185,7 +185,11 @@ class RowMatcher:
                 draft.known = self._changed.get((table, draft.known.pk), draft.known)
 
     def _choose_record(self, draft: RowDraft, agreeing: list[Model], near: list[Model]) -> Any:
-        """Return the one agreeing record, else the first that a user has not ruled out, or None."""
+        """Return the record that a draft matches among the candidates, or None.
+
+        A single compatible record is taken unasked. Otherwise the first that the clerk has not
+        ruled out is returned, with a question on the draft until it is answered.
+        """
         exact = [record for record in agreeing if key_of(record, self._context) == draft.key]
         if len(exact or agreeing) == 1:
             record = (exact or agreeing)[0]
@@ -203,7 +207,7 @@ class RowMatcher:
         return None
 
     def _is_another_paper(self, draft: RowDraft, hashed: int) -> bool:
-        """Return whether the sheet's earlier rows with this identity all have another lead."""
+        """Return whether the sheet's earlier rows with this key all have another lead deputy."""
         table, values = type(draft.row), vars(draft.row)
         if "lead_id" not in values:
             return False
@@ -237,7 +241,7 @@ class RowMatcher:
                 self._assign_nearest(drafts, records)
 
     def _assign_nearest(self, drafts: list[RowDraft], records: list[Model]) -> None:
-        """Give each draft its own record among those sharing an identity; the most alike first."""
+        """Match drafts one to one with stored records of the same key, the most similar first."""
         table = type(records[0])
         taken = {record.pk for record in records} & self._merge.seen[table]
         names = [field.attname for field in table._meta.concrete_fields]
@@ -259,7 +263,7 @@ class RowMatcher:
         return 1 + len(self._namesakes.get((table, hashed), ()))
 
     def _assign_records(self, drafts: list[RowDraft], records: list[Model]) -> None:
-        """Give each draft its own record among those sharing an identity; equal owners first."""
+        """Match drafts one to one with records of the same key; same lead or village first."""
         table = type(records[0])
         owner, edits = distinguishing_columns(table)[0], self._merge.baseline.edits(table)
         free = [record for record in records if record.pk not in self._merge.seen[table]]
@@ -340,7 +344,7 @@ class RowMatcher:
 
 
 def _note_other_title(draft: RowDraft, record: Model) -> None:
-    """Tell of a row that is joined unasked to a record whose title has other words."""
+    """Add a notice to a draft that is matched, unasked, to a record with a different title."""
     register = register_of(type(record))
     if register and register.slug in NAMED_ONCE_A_YEAR:
         new, old = (vars(one)[register.title] for one in (draft.row, record))
@@ -349,7 +353,7 @@ def _note_other_title(draft: RowDraft, record: Model) -> None:
 
 
 def _unsealed_values(rows: QuerySet[Model], names: Sequence[str]) -> Iterator[tuple[Any, ...]]:
-    """Yield (primary key, *values) as a workbook may have them: with numbers, or masked."""
+    """Yield (primary key, *values) for each row, with personal numbers both whole and masked."""
     for row in Unsealer().variants(rows, *names):
         yield tuple(row.values())
 
@@ -370,7 +374,7 @@ def _validate_in_bulk(new: Sequence[RowDraft]) -> bool:
 
 @cache
 def _is_derived(table: type[Model]) -> bool:
-    """Whether columns of its rows follow from others when it is written."""
+    """Whether the table has columns that are computed from others when a row is saved."""
     register = register_of(table)
     return register is not None and register.derive is not None
 

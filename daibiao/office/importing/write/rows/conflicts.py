@@ -24,7 +24,10 @@ class ConcurrentWrite(Exception):
 
 
 def check_no_conflict(prepared: PendingWrites, township: Township, since: int) -> None:
-    """Call within the writing transaction. Raises ConcurrentWrite."""
+    """Raise ConcurrentWrite if a write after audit entry `since` affects this import's rows.
+
+    Call within the writing transaction.
+    """
     if has_conflict(prepared, township, since):
         raise ConcurrentWrite
 
@@ -46,7 +49,7 @@ def has_conflict(prepared: PendingWrites, township: Township, since: int) -> boo
 
 
 def _may_duplicate(table: type[Model], rows: set[int], prepared: PendingWrites) -> bool:
-    """Whether one of the rows just written may be a fact that the import is about to add."""
+    """Whether a row just written by somebody else may be a record that the import adds."""
     if table in LOOKED_UP:
         name = MATCH_FIELDS.get(table, "name")
         new_values = {getattr(row, name) for row in prepared.added(table)}

@@ -38,9 +38,10 @@ def date_changes(
     merge: MergeState,
     decisions: RowDecisions,
 ) -> None:
-    """Give a day to the settled drafts that replace a dated value or add a standing record.
+    """Set the date from which a table's changes and its new deputies or households apply.
 
-    The table's guess about that day is added to its verdict.
+    It concerns values that keep a history, so earlier years' statistics stay. The question about
+    that date is added to the table's result.
     """
     columns = _dated_columns(piece.slug)
     if not columns:
@@ -117,7 +118,7 @@ def _question(headings: list[str], added: list[RowDraft]) -> str:
 
 @cache
 def _dated_columns(slug: str) -> dict[tuple[type[Model], str], str]:
-    """Return the headings of a register's dated columns, by model and column."""
+    """Return the headings of a register's columns that keep a history, by (model, column)."""
     register, headings = BY_SLUG[slug], {}
     for path in register.dated_columns:
         model, _, column = owner_of(register.model, path)
@@ -126,7 +127,7 @@ def _dated_columns(slug: str) -> dict[tuple[type[Model], str], str]:
 
 
 def _stated_day(piece: PageState, context: ImportContext) -> date | None:
-    """Return the day as of which the table speaks, if it is of the year; today at the latest."""
+    """Return the as-of date above a table, today at the latest; None if not in the year."""
     above = piece.summariser.above if piece.summariser else []
     day = day_of_state(above, context.year, context.period.last)
     if day and day.year <= context.year and context.period.first <= day:
@@ -135,7 +136,7 @@ def _stated_day(piece: PageState, context: ImportContext) -> date | None:
 
 
 def _days_to_choose(context: ImportContext, stated: date | None) -> dict[str, date]:
-    """Return the table's own day, the period's first, its months and today, by their wording."""
+    """Return by label the start dates offered for a table: its own, month starts and today."""
     first, last = context.period.first, min(context.period.last, context.today)
     later = (*(date(context.year, month, 1) for month in MONTHS), context.today)
     days = [first, *(day for day in later if first < day <= last)]
@@ -150,7 +151,7 @@ def _is_of_year(record: Model, year: int, merge: MergeState) -> bool:
 
 
 def _later_years(record: Model, year: int, merge: MergeState) -> set[date]:
-    """Return the first days of the later years whose imports have stated the record."""
+    """Return 1 January of each year after `year` whose imports list the record."""
     notes = merge.baseline.notes(type(record)).filter(row=record.pk, batch__year__gt=year)
     return {date(later, 1, 1) for later in notes.values_list("batch__year", flat=True)}
 
@@ -158,7 +159,7 @@ def _later_years(record: Model, year: int, merge: MergeState) -> set[date]:
 def _change_in_past(
     draft: RowDraft, name: str, context: ImportContext, merge: MergeState, stated: date | None
 ) -> bool:
-    """If the column is known for a later time, confine the change to the table's; say if so."""
+    """If the column has a later value, limit the change to the table's period and return True."""
     record = draft.target
     first, last = stated or context.period.first, stated or context.period.last
     later = former_values_of(record).filter(column=name, until__gt=last)
@@ -185,9 +186,9 @@ def _change_in_past(
 def _find_handover(
     line: ExaminedLine, listed: set[int]
 ) -> tuple[ExaminedLine, RowDraft, Pairing] | None:
-    """Return the draft that gives a stored household another deputy, and the link until now.
+    """Return (row, draft, current link) if a row gives a household another contact deputy.
 
-    The `listed` links stand on some line of the upload, and so go on.
+    None otherwise. The links with ids in `listed` appear in the upload, and so continue.
     """
     links = [(draft, draft.row) for draft in line.drafts if isinstance(draft.row, Pairing)]
     for draft, row in links:
@@ -202,7 +203,7 @@ def _find_handover(
 
 
 def _hand_over(line: ExaminedLine, draft: RowDraft, old: Pairing, day: date | None) -> None:
-    """End the old link on the day and begin the new one; without a day, correct the old one."""
+    """Pass a household to its new deputy on `day`; without a day, correct the old link's deputy."""
     new = cast(Pairing, draft.row)
     if day is None:
         if draft.known is None:
@@ -217,7 +218,7 @@ def _hand_over(line: ExaminedLine, draft: RowDraft, old: Pairing, day: date | No
 
 
 def _find_moves(lines: Sequence[ExaminedLine]) -> list[tuple[ExaminedLine, RowDraft, GroupRole]]:
-    """Return the drafts that put a stored deputy into a group, each with a role until now."""
+    """Return (row, draft, current membership) for each deputy who joins another group."""
     joining = {
         draft.row.person_id: (line, draft)
         for line in lines
@@ -229,7 +230,7 @@ def _find_moves(lines: Sequence[ExaminedLine]) -> list[tuple[ExaminedLine, RowDr
 
 
 def _move_to_group(line: ExaminedLine, draft: RowDraft, old: GroupRole, day: date | None) -> None:
-    """End the old role on the day and begin the new one; without a day, the old one never held."""
+    """Move a deputy to the new group on `day`; without a day, the old membership never applied."""
     new = cast(GroupRole, draft.row)
     before = {"since": old.since, "until": None, "left": False}
     if day:
@@ -245,10 +246,11 @@ def _move_to_group(line: ExaminedLine, draft: RowDraft, old: GroupRole, day: dat
 def _find_dropped(
     lines: Sequence[ExaminedLine], year: int, merge: MergeState
 ) -> list[tuple[ExaminedLine, RowDraft, Pairing]]:
-    """Return the running links that a table once gave, and that their household's line omits.
+    """Return the imported, current deputy-household links that the household's row omits.
 
-    A line without any deputy says nothing of them, and a link that was entered by hand or that a
-    later year's table states stays. A changed reading withdraws its own links; see `find_missing`.
+    Each comes as (row, draft, link). A row without any deputy drops none, and a link entered by
+    hand or listed by a later year's table stays. A sheet read by a changed plan removes its own
+    links; see `find_missing`.
     """
     named = {
         draft.row.household_id: (line, draft)
@@ -270,7 +272,11 @@ def _find_dropped(
 def _end_link(
     line: ExaminedLine, draft: RowDraft, old: Pairing, day: date | None, first: date
 ) -> None:
-    """End the link on the day. Without one it never held: it ends as it begins, else on `first`."""
+    """End a deputy's link to a household on `day`.
+
+    Without a day the link was a mistake: it ends on its own start date, or on `first` if it has
+    none.
+    """
     before = {"since": old.since, "until": None}
     if day is None:
         old.since = day = old.since or first
@@ -283,7 +289,7 @@ def _end_link(
 def _link_in_past(
     line: ExaminedLine, draft: RowDraft, present: Pairing, year: int, merge: MergeState
 ) -> bool:
-    """If a later year has stated the present link, let the line's precede it; say if so."""
+    """If a later year lists the present link, date the row's link before it and return True."""
     days = _later_years(present, year, merge)
     if not days:
         return False
@@ -298,7 +304,10 @@ def _link_in_past(
 
 
 def _keep_day_of_handover(lines: Sequence[ExaminedLine]) -> None:
-    """A table's 联系时间 is the household's: it does not date a link back over the one before."""
+    """Revert a change that would start a deputy's household link before the last one ended.
+
+    A table's 联系时间 is when the household was first linked, to any deputy.
+    """
     for draft in (draft for line in lines for draft in line.drafts):
         link, since = draft.target, draft.before.get("since")
         if not (isinstance(link, Pairing) and since and link.since and link.since < since):

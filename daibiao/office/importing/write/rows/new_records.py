@@ -22,7 +22,7 @@ _STANDING_REGISTERS: dict[str, tuple[type[Model], str]] = {
 
 
 def has_earlier_records(slug: str, township: Township, digest: str) -> bool:
-    """Whether it is such a register, and had records before the file of `digest` first came."""
+    """Whether the roster or household list had records before the file `digest` first came."""
     if slug not in _STANDING_REGISTERS:
         return False
     model, path = _STANDING_REGISTERS[slug]
@@ -39,10 +39,10 @@ def has_earlier_records(slug: str, township: Township, digest: str) -> bool:
 def find_undated(
     lines: Sequence[ExaminedLine], baseline: Baseline, last: date
 ) -> Iterator[RowDraft]:
-    """Yield the drafts that need the table's day as their start.
+    """Yield the drafts of mandates, households and links that start on their table's date.
 
-    They add a record without one, a new reading has taken it back, or they list in a period that
-    ends on `last` a record that so far began with a later table.
+    These add a record without a start, or lose its start by a changed plan, or list in the period
+    ending on `last` a record whose start came from a later table.
     """
     for line in lines:
         drafts = [draft for draft in line.drafts if type(draft.row) in _STARTS]

@@ -19,9 +19,9 @@ from daibiao.office.importing.write.rows.writer import BatchWriter
 
 @dataclass(slots=True)
 class PendingWrites:
-    """Compared drafts, in the groups in which they were evaluated.
+    """The drafts that an import will write, in the groups in which they were evaluated.
 
-    The `withdrawn` records are voided, and the `removed` rows deleted.
+    The `withdrawn` records will be voided, and the `removed` rows deleted.
     """
 
     groups: deque[list[RowDraft]] = field(default_factory=deque)
@@ -57,7 +57,7 @@ class PendingWrites:
             writer.write(drafts)
 
     def changes(self, table: type[Model], rows: Collection[int]) -> bool:
-        """Whether one of these stored rows is to be written anew."""
+        """Whether the import changes, voids or deletes a row with one of these primary keys."""
         leaving = (*self.withdrawn, *self.removed)
         withdrawn = any(type(row) is table and row.pk in rows for row, _ in leaving)
         return withdrawn or any(
@@ -66,7 +66,7 @@ class PendingWrites:
         )
 
     def added(self, table: type[Model]) -> list[Model]:
-        """New rows of a table that other rows point at."""
+        """Return the unsaved rows that the import adds to a table."""
         return [
             draft.row
             for draft in self._drafts()

@@ -99,7 +99,7 @@ def _diff_parts(
 
 
 def _with_latest_words(letters: Sequence[Any], reply: Any) -> list[Model]:
-    """Return copies of a suggestion's letters. A file gives only the words of the latest."""
+    """Return copies of a suggestion's reply letters, the latest with the imported text."""
     copies = [Letter(**values_of(letter)) for letter in sorted(letters, key=attrgetter("round"))]
     if reply.words not in (copy.words for copy in copies):  # an older table repeats an earlier one
         copies[-1].words = reply.words

@@ -34,7 +34,7 @@ NOTE_COLUMNS = ("batch_id", "table", "row", "did", "before", "file", "sheet", "l
 
 
 class BatchWriter:
-    """Writes for one batch, within the caller's transaction."""
+    """Saves one import batch's rows and notes their sources, in the caller's transaction."""
 
     def __init__(self, context: ImportContext, batch: ImportBatch, by: Author) -> None:
         self._context = context
@@ -74,7 +74,7 @@ class BatchWriter:
                 self._note_deliberate(draft)
 
     def _correct_steps(self, draft: RowDraft) -> None:
-        """Have the records of a suggestion's steps follow the columns that the table changed."""
+        """Update a changed suggestion's handling-step records to match its imported columns."""
         paper = draft.target
         if not (draft.did is Did.CHANGED and isinstance(paper, Suggestion)):
             return
@@ -86,7 +86,7 @@ class BatchWriter:
             self._note(record, draft.source, Did.CHANGED, before)
 
     def _write_story(self, draft: RowDraft) -> None:
-        """Have the reports build the row for the story, and write it as part of this batch."""
+        """Save the problem, action and result that a row gives for its event, in this batch."""
         record: Any = draft.target
         register = register_of(type(draft.target))
         if register is None or record.pk is None:
@@ -119,7 +119,7 @@ class BatchWriter:
         )
 
     def _note_deliberate(self, draft: RowDraft) -> None:
-        """Keep a correction that the merge settled out of the search for overwritten records."""
+        """Mark a correction as deliberate, so that it is not listed as an overwritten record."""
         notes = self._batch.rows.filter(table=draft.row._meta.label, row=draft.target.pk)
         notes.filter(did=Did.CHANGED).update(restored=False)
 
@@ -132,7 +132,7 @@ class BatchWriter:
         notes.update(stated=as_json(values))
 
     def withdraw(self, record: Model, source: LineAddress) -> None:
-        """Void a record, or remove a row that has no standing. Undoing the batch restores it."""
+        """Void a record, or delete it if its table has no status; undoing the batch restores it."""
         row: Any = type(record)._default_manager.filter(pk=record.pk).first()
         if hasattr(row, "standing"):
             self._note(row, source, Did.CHANGED, {"standing": row.standing})
@@ -178,7 +178,7 @@ class BatchWriter:
                 self._note(draft.known, draft.source, Did.SAME)
 
     def _keep_confidential_remark(self, draft: RowDraft) -> None:
-        """Whoever may not read a confidential opinion's remark only adds to it."""
+        """Append to a confidential opinion's remark, not replace it, if the user cannot read it."""
         row, stored = draft.target, draft.before.get("remark")
         if not (stored and isinstance(row, Opinion) and row.secret):
             return
@@ -187,7 +187,7 @@ class BatchWriter:
             row.remark = stored if added in stored else f"{stored}\n{added}"
 
     def _keep_former_values(self, draft: RowDraft) -> None:
-        """Make the draft's dated changes, and note them so that undoing takes them back."""
+        """Apply the draft's changes that start on a date, and note the history rows for an undo."""
         if not draft.dated:
             return
         record = copy(draft.target)
@@ -249,6 +249,6 @@ class BatchWriter:
 
 
 def as_json(values: dict[str, Any]) -> dict[str, Any]:
-    """Dates and amounts as text, so that they can be stored and put back."""
+    """Return the values as JSON-safe data, with dates and amounts as text."""
     stored: dict[str, Any] = json.loads(json.dumps(values, cls=DjangoJSONEncoder))
     return stored
