@@ -22,7 +22,7 @@ from daibiao.web.site import site_url
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def list_inspections(request: HttpRequest) -> HttpResponse:
-    """Show what each home lacks; a POST starts the ZIP."""
+    """Show what each deputies' home lacks for an inspection; a POST starts a ZIP of all files."""
     desk, today, site = get_reporting_desk(request), timezone.localdate(), site_url(request)
     if request.method == "POST":
         must_write(desk)

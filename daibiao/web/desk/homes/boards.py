@@ -35,7 +35,7 @@ class OldCodeForm(forms.Form):
 
 @require_POST
 def mark_boards_hung(request: HttpRequest, home: int) -> HttpResponse:
-    """Hang the newest printings of the ticked boards."""
+    """Record that the newest printings of the selected wall boards now hang in the home."""
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     form = SetForm(request.POST)
@@ -78,7 +78,10 @@ def print_door_codes(request: HttpRequest) -> HttpResponseBase:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
-    """Replace the code. The form names the old one, so a double post spares the new one."""
+    """Show a home's door QR code; a POST replaces it.
+
+    The form names the old code, so that posting twice does not replace the new one.
+    """
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     if request.method == "POST":
@@ -102,7 +105,7 @@ def replace_qr_code(request: HttpRequest, home: int) -> HttpResponse:
 
 @require_safe
 def print_code(request: HttpRequest, home: int) -> HttpResponseBase:
-    """Raises Http404 where the home has no code yet."""
+    """Download a home's door QR label as a PDF. Raises Http404 if it has no code yet."""
     _, home_row = get_desk_and_home(request, home)
     back = reverse("one-home", args=[home_row.pk])
     response = labels_response(

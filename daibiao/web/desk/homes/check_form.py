@@ -13,7 +13,10 @@ from daibiao.web.date_fields import DayField
 
 
 class CheckForm(forms.Form):
-    """Fields are named after the items' texts: the sample's items have no keys."""
+    """The results of inspecting a deputies' home, with a field for each item of its standard.
+
+    Fields are named by a hash of the item's text, as the sample standard's items have no keys.
+    """
 
     checked_on = DayField(label="检查日期", help_text="可写 1118、昨天")
     checked_by = forms.CharField(label="检查人", max_length=40)

@@ -42,13 +42,13 @@ PROOF = "样张"
 
 
 class YearForm(forms.Form):
-    """`year` is the one that the page showed, whichever was chosen in another tab since."""
+    """The year that the page showed, even if another has since been chosen in another tab."""
 
     year = forms.IntegerField(label="年度", min_value=1949, max_value=2999, required=False)
 
 
 class SetForm(YearForm):
-    """Only a form that `is_chosen` on the page leaves out what is not ticked."""
+    """The wall boards, size and achievements to print; all boards unless `is_chosen` is set."""
 
     is_chosen = forms.BooleanField(required=False)
     size = forms.TypedChoiceField(
@@ -90,7 +90,7 @@ def preview_board(request: HttpRequest, home: int) -> HttpResponse:
 @never_cache
 @require_safe
 def show_proof(request: HttpRequest, home: int) -> HttpResponseBase:
-    """Return the board in `?kind=` on A3, to be read through; it is no edition."""
+    """Return the wall board in `?kind=` as an A3 PDF to proofread; no edition is recorded."""
     board = _board(request, home)
     try:
         content = board_pdf.write([board], Size.A3)
@@ -114,7 +114,7 @@ def _board(request: HttpRequest, home: int) -> Board:
 @never_cache
 @require_safe
 def download_book(request: HttpRequest, home: int) -> HttpResponseBase:
-    """Return the book in `?book=` as PDF, or with `?ending=docx` as Word."""
+    """Return the home's record book named by `?book=` as PDF, or with `?ending=docx` as Word."""
     desk, home_row = get_desk_and_home(request, home)
     book = BOOKS_BY_SLUG.get(request.GET.get("book", "deputies"))
     ending = request.GET.get("ending", "pdf")
@@ -131,7 +131,7 @@ def download_book(request: HttpRequest, home: int) -> HttpResponseBase:
 
 @require_POST
 def download_set(request: HttpRequest, home: int) -> HttpResponseBase:
-    """Return the ZIP, and record the editions of its boards."""
+    """Download a ZIP of a home's wall boards and record books, and record the boards' editions."""
     desk, home_row = get_desk_and_home(request, home)
     must_write(desk)
     form = SetForm(request.POST)

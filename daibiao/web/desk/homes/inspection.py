@@ -52,7 +52,7 @@ WHY_NO_BOARD = {
 
 @dataclass(frozen=True)
 class BoardLine:
-    """A kind of board. `board` is None if it would be empty; `printed` is its last printing."""
+    """A wall board on the page: `board` is None if empty, and `printed` its last printing."""
 
     kind: BoardKind
     board: Board | None
@@ -83,7 +83,7 @@ class BoardLine:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def show_inspection(request: HttpRequest, home: int) -> HttpResponse:
-    """Show the page; a POST records a check of some items."""
+    """Show how a deputies' home meets its standard; a POST records results for some items."""
     desk, home_row = get_desk_and_home(request, home)
     if request.method == "POST":
         must_write(desk)
@@ -168,7 +168,7 @@ def _action_url(action: Action, home: Home) -> str:
 
 
 def _standard_url(inspection: Inspection) -> str:
-    """The sample is changed as a copy, which then replaces it."""
+    """Return the settings page for editing the standard; the built-in sample opens as a copy."""
     if inspection.items[0].item.standard.name == SAMPLE.name:
         return reverse("settings-standards") + "new/?" + urlencode({"from": SAMPLE.name})
     return reverse("settings-standards")

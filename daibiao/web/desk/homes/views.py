@@ -75,7 +75,7 @@ class LedgerEntry:
 
 @dataclass(frozen=True)
 class RegisterSummary:
-    """What one register holds of a home in a period: all rows counted, the latest first."""
+    """A home's records in one register for a period: their number, and the newest of them."""
 
     name: str
     number: int
@@ -118,7 +118,7 @@ class IdleThreshold:
     months: int | None
 
     def is_idle(self, home: Home, last: date | None) -> bool:
-        """`last` is the day of its last event. One that opened since has had no time to idle."""
+        """Whether the home has neither held an event (`last`) nor opened since the threshold."""
         if home.state == HomeState.PLANNED:
             return False
         days = [day for day in (last, home.opened_on) if day]
@@ -135,7 +135,7 @@ def idle_threshold(town: Township, today: date) -> IdleThreshold:
 
 
 def last_activity_dates(town: Township, until: date) -> dict[int, date]:
-    """When something last happened at each home; one query."""
+    """Return the date of each home's last event up to `until`, by home id, in one query."""
     held = Event.objects.counted().filter(township=town, home__isnull=False, held_on__lte=until)
     return dict(held.values_list("home").annotate(last=Max("held_on")).order_by())
 
@@ -145,14 +145,14 @@ def last_activity_dates(town: Township, until: date) -> dict[int, date]:
 
 @dataclass(frozen=True)
 class HomeUse:
-    """`proof` says in words what happened; empty where nothing did."""
+    """One of the five purposes of a deputies' home; `proof` is its counts as text, or ""."""
 
     name: str
     proof: str
 
 
 def list_uses(home: Home, period: Period) -> list[HomeUse]:
-    """Return the five uses with their evidence, in two queries."""
+    """Return a home's five purposes (活动有场所 and so on) with its counts, in two queries."""
     events = (
         Event.objects.counted()
         .filter(home=home, held_on__range=(period.first, period.last))

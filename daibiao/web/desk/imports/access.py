@@ -18,7 +18,7 @@ LEFT_TO_THE_CLERK = (
 
 
 def get_writable_desk(request: HttpRequest) -> tuple[Desk, Author]:
-    """Raises NotLoggedIn, PermissionDenied."""
+    """Return the user's desk and author for importing. Raises NotLoggedIn, PermissionDenied."""
     desk = get_desk(request)
     if not desk.may_write:
         raise PermissionDenied(READS_ONLY)
@@ -26,7 +26,7 @@ def get_writable_desk(request: HttpRequest) -> tuple[Desk, Author]:
 
 
 def get_job(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Author]:
-    """As `get_job_for_grid`, for a view of the whole upload, which corrections have outdated."""
+    """As `get_job_for_grid`, but also queue a full preview if a file has been corrected."""
     desk, job, by = get_job_for_grid(request, pk)
     check_corrected_upload(job=job, by=by)
     return desk, job, by
@@ -48,14 +48,17 @@ def get_job_for_grid(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Au
 
 
 def _must_see_registers(desk: Desk, job: ImportJob) -> None:
-    """The preview of one's own file also quotes the stored records that it would change."""
+    """Raise PermissionDenied unless the user may see unmasked every register in the job.
+
+    The preview of one's own file also quotes the stored records that it would change.
+    """
     for code in job.sheets.filter(register__in=BY_CODE).values_list("register", flat=True):
         if not desk.may_unmask(BY_CODE[code]):
             raise PermissionDenied(LEFT_TO_THE_CLERK.format(register=BY_CODE[code].name))
 
 
 def get_job_status(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Author]:
-    """As `get_job`, for a view that shows nothing of the job's content."""
+    """Return the desk, the import job and the author, for a view that shows no job content."""
     desk, by = get_writable_desk(request)
     job = ImportJob.objects.filter(pk=pk, township=desk.town).select_related("township").first()
     if job is None:

@@ -23,7 +23,7 @@ def new_ticket() -> str:
 
 
 def _files_field() -> ListField:
-    """An empty file is taken, so that the import names it beside the others."""
+    """Return a multiple-file field that accepts empty files, so that the import reports them."""
     return ListField(forms.FileField(allow_empty_file=True), required=False, widget=FilesInput)
 
 
@@ -39,7 +39,7 @@ class ImportUploadForm(forms.Form):
 
 
 class UnwrittenRowsForm(forms.Form):
-    """Import the unwritten rows of a year, by default the desk's, again or `close` them."""
+    """Import the unwritten rows of a year, by default the desk's, again, or `close` them."""
 
     year = YearField(required=False, widget=forms.HiddenInput)
     close = PresenceField()
@@ -63,7 +63,7 @@ class YearForm(forms.Form):
 
 
 class NewsAnswerForm(forms.Form):
-    """A reply about the news `item`; an empty one takes its replies back."""
+    """The clerk's reply to a question about an uploaded news item; empty, it clears replies."""
 
     item = KeyField()
     pick = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)
@@ -83,10 +83,12 @@ class AnswerFileForm(forms.Form):
 
 
 class BulkAnswerForm(forms.Form):
-    """Accept the `backed` suggestions, or void or keep a `missing` record ("" for all of them).
+    """The import preview's buttons that answer many questions at once.
 
-    With `guesses`, the guesses whose keys are in `guess` get the answer `pick`, or are confirmed.
-    `results` confirms the result sentence of every news item.
+    `backed` accepts the suggestions that have evidence. `missing` names a record that left its
+    sheet ("" for all), to `void` or keep. With `guesses`, the table assumptions whose keys are in
+    `guess` get the reply `pick`, or are confirmed. `results` confirms the result sentence of every
+    news item.
     """
 
     backed = PresenceField()
@@ -99,7 +101,7 @@ class BulkAnswerForm(forms.Form):
 
 
 class PreviewPositionForm(forms.Form):
-    """The place in the preview, or in the sheet `grid`, from which an answer was sent."""
+    """The filter and page of the import preview, or its sheet `grid`, to return to afterwards."""
 
     state = forms.SlugField(required=False, widget=forms.HiddenInput)
     table = KeyField(required=False)
@@ -107,7 +109,7 @@ class PreviewPositionForm(forms.Form):
     grid = KeyField(required=False)
 
     def return_url(self, job: int) -> str:
-        """Return the address of that place, as far as it is valid."""
+        """Return the URL of the preview page that the form was sent from, less any invalid part."""
         self.is_valid()
         place = {name: self.cleaned_data.get(name) for name in ("state", "table", "page")}
         query = urlencode({name: value for name, value in place.items() if value not in (None, "")})
@@ -119,7 +121,7 @@ class PreviewPositionForm(forms.Form):
 
 
 class ImportAnswerForm(PreviewPositionForm):
-    """An answer that was picked with a button or typed; the button wins."""
+    """The clerk's reply to an import question, picked with a button or typed; the button wins."""
 
     pick = forms.CharField(required=False, widget=forms.HiddenInput)
     said = PastedTextField(
@@ -148,7 +150,7 @@ class ImportAnswerForm(PreviewPositionForm):
 
 
 class QuestionAnswerForm(ImportAnswerForm):
-    """An answer for all rows that ask the `question`, or with `alike` also one like it."""
+    """A reply for all rows that raise `question`; with `alike`, for similar questions too."""
 
     question = forms.CharField(required=False, widget=forms.HiddenInput)
     alike = PresenceField()

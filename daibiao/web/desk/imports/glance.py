@@ -18,7 +18,7 @@ ABOUT_ONE_COLUMN = (GuessKind.UNDECIDED_COLUMN, GuessKind.UNFIT_COLUMN, GuessKin
 
 @dataclass
 class GuessSelect:
-    """A guess as a select; `reply` is "" while it is unanswered."""
+    """A select box for an assumption about an imported table; `reply` is "" until answered."""
 
     name: str
     message: str
@@ -32,7 +32,7 @@ class GuessSelect:
 def list_choices(
     job: ImportJob, pages: Sequence[JobSheet], posted: Mapping[str, str]
 ) -> list[GuessSelect]:
-    """Return the table's guesses, the open ones first; `posted` are replies not yet stored."""
+    """Return a select box per table assumption, open ones first; `posted` are unsaved replies."""
     given, choices = general_answers(job), {}
     for guess in (guess for page in pages for guess in page.guesses):
         is_settled = bool(guess["answer"]) and guess["settled_by"] != SettledBy.PAGE
@@ -56,7 +56,7 @@ def list_choices(
 
 
 def describe_page(page: JobSheet) -> dict[str, Any]:
-    """Return what one register gets from the table, with amounts in the unit of their size."""
+    """Return a previewed table's context: its statistics (large sums in 万元) and blocked rows."""
     figures = [_in_large_unit(figure) for figure in page.main_figures[:MAX_FIGURES]]
     waiting = page.counts.get("doubtful", 0) + page.counts.get("wrong", 0)
     return {"sheet": page, "figures": figures, "waiting": waiting, "summary": page.summary}

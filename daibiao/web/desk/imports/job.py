@@ -94,7 +94,7 @@ QUESTIONS_SHOWN = 40
 def find_uncountable_figures(
     town: Township, year: int, slugs: Collection[str]
 ) -> list[tuple[str, list[Figure]]]:
-    """Return the figures of these registers that lack a column, grouped by the reason."""
+    """Return (reason, figures) for the statistics that an unfilled column makes uncountable."""
     figures = [f for f in FIGURES if f.source.register and f.source.register.slug in slugs]
     towns, period = Township.objects.filter(pk=town.pk), period_of(town, year)
     by_reason: dict[str, list[Figure]] = {}
@@ -155,7 +155,7 @@ def _old_versions(job: ImportJob) -> list[str]:
 
 
 def describe_upload(desk: Desk, job: ImportJob, pages: list[JobSheet]) -> dict[str, Any]:
-    """Return the context of the page's list of files and of its bar, with any sheet open."""
+    """Return the template context for the import preview's list of files and its row counts."""
     lines = overview.list_sheets(job, pages)
     for line in lines:
         line.elsewhere = _election_import_url(job, line.first)
@@ -166,7 +166,7 @@ def describe_upload(desk: Desk, job: ImportJob, pages: list[JobSheet]) -> dict[s
 def _questions_and_rows(
     request: HttpRequest, desk: Desk, job: ImportJob, pages: list[JobSheet]
 ) -> dict[str, Any]:
-    """Return the context of what stands below the files."""
+    """Return the template context for the import preview's questions and its page of rows."""
     is_picture = any(page.cuts for page in pages)  # every value is compared
     rows, state, page = select_rows(request, job, "all" if is_picture else "")
     pending = _row_questions(job, pages)
@@ -194,7 +194,7 @@ def _questions_and_rows(
 
 
 def _row_questions(job: ImportJob, sheets: Iterable[JobSheet]) -> list[JobQuestion]:
-    """Return the open questions about single cells; those about tables are guesses."""
+    """Return the job's unanswered questions about cells, without those about whole tables."""
     on_grids = {guess["question"] for sheet in sheets for guess in sheet.guesses}
     return [question for question in open_questions(job) if question.mark not in on_grids]
 
@@ -298,7 +298,7 @@ def answer_question(request: HttpRequest, pk: int, row: int) -> HttpResponse:
 
 
 def _find_current_row(job: ImportJob, pk: int, form: RowAnswerForm) -> JobRow | None:
-    """Return the row of the latest round by key, else by posted sheet and line, or None."""
+    """Return the newest preview's row by primary key, else by posted sheet and line, or None."""
     rows = JobRow.objects.select_related("sheet", "job").filter(job=job, round=job.round)
     if known := rows.filter(pk=pk).first():
         return known
@@ -312,7 +312,7 @@ def _find_current_row(job: ImportJob, pk: int, form: RowAnswerForm) -> JobRow | 
 
 @require_POST
 def answer_all(request: HttpRequest, pk: int) -> HttpResponse:
-    """Answer about a word, a table, a news item or missing records, or accept suggestions."""
+    """Save a reply that covers many rows, a table, a news item or missing records."""
     desk, job, by = get_job(request, pk)
     bulk = BulkAnswerForm(request.POST)
     try:
@@ -351,7 +351,7 @@ def _answer_about_news(request: HttpRequest, desk: Desk, job: ImportJob) -> Http
 
 
 def _answer_in_bulk(job: ImportJob, by: Author, form: BulkAnswerForm) -> str:
-    """Return what was done; "" if none of the form's buttons was pressed. Raises Refused."""
+    """Carry out the pressed bulk button and return its message; "" if none. Raises Refused."""
     cleaned = cleaned_or_refused(form)
     if cleaned["backed"]:
         questions, rows = take_suggestions(job=job, by=by)
@@ -381,7 +381,7 @@ def _add_refusal(form: ImportAnswerForm, error: Refused) -> None:
 def _reject_answer(
     request: HttpRequest, form: ImportAnswerForm, back: str, place: str, question: str
 ) -> HttpResponse:
-    """Give a typed answer back under its question; for a button, return with the reason."""
+    """Show an invalid typed reply again for correction; otherwise redirect with the error."""
     if form.has_error("said"):
         return render_rejected(request, form, f"{place}{question}", back)
     messages.error(request, f"{place}{describe_errors(form)}")

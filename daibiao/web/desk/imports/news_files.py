@@ -13,7 +13,10 @@ from daibiao.web.desk.access import Desk
 
 
 def find_listed_file(desk: Desk, sheet: JobSheet) -> NewsItem | None:
-    """Return the dropped file of the sheet, if it has sentences that the user may see."""
+    """Return the uploaded document that an unrecognised sheet came from, to treat as news.
+
+    None if there is none with text, or the user may not see uploaded files.
+    """
     if not desk.may_see(PersonalData.WORKBOOK):
         return None
     tables = NewsItem.objects.filter(township=sheet.job.township, taken_for=TakenFor.TABLE)
@@ -22,7 +25,10 @@ def find_listed_file(desk: Desk, sheet: JobSheet) -> NewsItem | None:
 
 @transaction.atomic
 def move_to_news(desk: Desk, sheet: JobSheet, item: NewsItem) -> bool:
-    """Let the file wait as a news item; return whether the import goes on. Raises Refused."""
+    """Turn an unrecognised file into a pending news item, and leave it out of the import.
+
+    Returns False if the import was stopped because nothing else is in it. Raises Refused.
+    """
     job, known = sheet.job, TownLookups(desk.town, item.year)
     take_for_news(row=item, known=known, today=timezone.localdate(), by=desk.author)
     if not job.sheets.filter(round=job.round).exclude(file=sheet.file, register="").exists():

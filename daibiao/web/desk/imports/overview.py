@@ -22,7 +22,7 @@ MAX_EXAMPLES = 6
 
 @dataclass
 class SheetLine:
-    """One worksheet, with a `page` for each register that it feeds."""
+    """One worksheet in the preview's list; `pages` has an entry for each register it gives."""
 
     pages: list[JobSheet] = field(default_factory=list)
     starts_file: bool = False
@@ -106,7 +106,10 @@ def list_news(job: ImportJob) -> dict[str, Any]:
 
 
 def _is_asked(guess: dict[str, Any]) -> bool:
-    """A column that nothing explains is asked about, although it can stay out meanwhile."""
+    """Whether an assumption is shown as an open question to the clerk.
+
+    One about an unrecognised column is, even though the preview has preselected a choice for it.
+    """
     is_spare = guess["code"] == GuessKind.UNDECIDED_COLUMN and is_assumed(guess)
     return is_spare or not guess["answer"]
 
@@ -114,7 +117,7 @@ def _is_asked(guess: dict[str, Any]) -> bool:
 def list_open_guesses(
     job: ImportJob, pages: Iterable[JobSheet]
 ) -> list[tuple[JobSheet, dict[str, Any]]]:
-    """Return each unanswered guess about a table once, with the first page that has it."""
+    """Return each unanswered assumption about a table once, with the first sheet that has it."""
     given = general_answers(job)
     guesses: dict[str, tuple[JobSheet, dict[str, Any]]] = {}
     for page in pages:
@@ -127,7 +130,7 @@ def list_open_guesses(
 
 
 def list_assumptions(lines: Collection[SheetLine]) -> list[tuple[SheetLine, list[str]]]:
-    """Return the sheets whose reading rests on more than their cells, with a sentence for each."""
+    """Return the sheets that were read with assumptions, each with a sentence for every one."""
     found = (
         (line, [*dict.fromkeys(text for page in line.read for text in _assumptions_of(page))])
         for line in lines

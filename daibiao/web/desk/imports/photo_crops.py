@@ -17,7 +17,7 @@ CROP_MARGIN = 4  # pixels around the cell, so that a sign on the line is seen wh
 
 @dataclass(frozen=True)
 class PhotoCrop:
-    """One picture for the whole sheet; `box` is the part of it that is shown."""
+    """The part of a sheet's photograph that shows one cell; `box` is "x y width height"."""
 
     address: str
     box: str

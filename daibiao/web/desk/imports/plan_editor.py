@@ -113,14 +113,14 @@ def _requested_table(request: HttpRequest, opened: JobSheet) -> int:
 def _results(
     job: ImportJob, number: int | None, reading: SheetReading, table: int
 ) -> list[JobSheet]:
-    """Return the table's pages in round `number`, or in the last one while that is made."""
+    """Return a table's entries in preview `number`, one per register; for None, in the last."""
     plan, shown = reading.plan, job.round if number is None else number
     return list(job.sheets.filter(round=shown, file=plan.file, sheet=plan.sheet, table=table))
 
 
 @dataclass
 class _Press:
-    """One press of a button on the grid; `pages` is empty while the table is being counted."""
+    """One submitted form of the sheet editor; `pages` is empty while the preview is pending."""
 
     job: ImportJob
     reading: SheetReading
@@ -140,7 +140,7 @@ class _Press:
         return redirect(f"{request.path}?table={place}&page={page.number}#sheet")
 
     def _run(self, form: PlanChangeForm) -> int | None:
-        """Return the table's new place in the plan, or None with the errors on the form."""
+        """Apply the form; return the table's new index in the plan, or None on form errors."""
         if not form.is_valid():
             return None
         try:
@@ -162,7 +162,7 @@ class _Press:
         )
 
     def _read_again(self, form: TableReadingForm) -> int:
-        """Store the replies and the changes; return the table's new place in the plan."""
+        """Store the form's replies and plan changes; return the table's new index in the plan."""
         job, by = self.job, self.by
         editor = PlanEditor(self.reading, self.table)
         guesses = (guess for page in self.pages for guess in page.guesses)
@@ -185,7 +185,10 @@ class _Press:
 
 
 def _replies_by_column(pages: list[JobSheet], plan: TablePlan) -> dict[str, str]:
-    """A use chosen above a column answers its question, also for the upload's other tables."""
+    """Return, by question key, the replies implied by the fields chosen for unclear columns.
+
+    Stored as replies, they also apply to the upload's other tables.
+    """
     replies = {}
     for page in (page for page in pages if page.register and page.register == plan.register):
         labels = {column.field: column.heading for column in BY_CODE[page.register].columns}
@@ -201,7 +204,7 @@ def _replies_by_column(pages: list[JobSheet], plan: TablePlan) -> dict[str, str]
 def _glance(
     job: ImportJob, results: list[JobSheet], posted: PlanChangeForm | None
 ) -> dict[str, Any]:
-    """Return the context of what stands above the cells."""
+    """Return the template context for the statistics and choices shown above a sheet's cells."""
     choices = list_choices(
         job, results, posted.replies if isinstance(posted, TableReadingForm) else {}
     )
@@ -234,7 +237,7 @@ def _form_context(overlay: PlanOverlay, rejected: dict[str, PlanChangeForm]) -> 
 def _context(
     job: ImportJob, number: int | None, reading: SheetReading, table: int, page: Page
 ) -> dict[str, Any]:
-    """`number` is the round that is up to date, or None while it is being made."""
+    """Return the sheet editor's template context; `number` is None while a preview is pending."""
     results = _results(job, number, reading, table)
     summaries = [one.summary for one in results if one.summary and number is not None]
     overlay = PlanOverlay(reading, table, summaries)
@@ -266,7 +269,7 @@ def _context(
 
 
 def _answered_cells(line: JobRow, results: list[JobSheet]) -> Iterator[tuple[str, str]]:
-    """Yield the cells of a row that an answer settled, with the values they now give."""
+    """Yield (cell name, resulting value) for each answered question of a preview row."""
     columns = next(sheet.columns for sheet in results if sheet.pk == line.sheet_id)
     values = {
         name: cell_text for (name, *_), (cell_text, _) in zip(columns, line.cells, strict=False)

@@ -51,7 +51,7 @@ NOT_A_NUMBER = "行数请填数字，例如 3。"
 
 
 class CellTextField(PastedTextField):
-    """Text as it stands in a sheet, where a line end is one character."""
+    """A form field for a spreadsheet cell's text, which turns CRLF into a single newline."""
 
     default_error_messages = {"max_length": TOO_LONG}
 
@@ -93,7 +93,7 @@ def _register_field(**options: Any) -> forms.ChoiceField:
 
 
 class PlanChangeForm(forms.Form):
-    """One change to a plan. `leave` goes back to the import afterwards."""
+    """A form that makes one change to how a sheet is read; `leave` returns to the preview."""
 
     leave = PresenceField()
 
@@ -106,7 +106,7 @@ class PlanChangeForm(forms.Form):
         return [str(error) for errors in self.errors.values() for error in errors]
 
     def show_input(self, overlay: PlanOverlay) -> None:
-        """Put rejected input into the parts of the page that are drawn from the overlay."""
+        """Copy a rejected form's input into `overlay`, so that the page shows it again."""
 
     @property
     def parts(self) -> dict[str, PlanChangeForm]:
@@ -150,7 +150,7 @@ class FrameForm(PlanChangeForm):
     )
 
     def fit_to(self, plan: TablePlan) -> FrameForm:
-        """Start from the plan's frame, and offer an unusual layout only if it is the plan's."""
+        """Fill the form from the plan and return it; a rare layout is offered only if in use."""
         self.initial = {
             **{name: getattr(plan, name) for name in self.fields if name != "leave"},
             "first_column": column_letter(plan.first_column - 1),
@@ -303,11 +303,12 @@ class RecordRowForm(SkipRowForm):
 
 
 class TableReadingForm(PlanChangeForm):
-    """All that the page lets one change about a table. What was left as it is confirms no guess.
+    """The main form of the sheet editor, with every change to how one table is read.
 
-    `filled` and `filled_text` are the constants that the plan has already. `fact` names the
-    selects at the top, with what each showed and what is chosen; `event` likewise the titles of
-    the rows that have a select for their kind.
+    An input left unchanged confirms no assumption. `filled` and `filled_text` are the fixed texts
+    that the plan already has. `fact` names the whole-table select boxes, with what each showed and
+    what is chosen; `event` likewise the titles of the rows that have a select box for their event
+    kind.
     """
 
     drop_step = ListField(KeyField(), required=False)
@@ -349,7 +350,7 @@ class TableReadingForm(PlanChangeForm):
 
     @property
     def replies(self) -> dict[str, str]:
-        """The replies to the table's guesses, by their keys."""
+        """The clerk's posted replies to the assumptions about the table, by question key."""
         names = (name for name in self.data if name.startswith(REPLY_PREFIX))
         return {name.removeprefix(REPLY_PREFIX): self.data[name] for name in names}
 
@@ -359,9 +360,10 @@ class TableReadingForm(PlanChangeForm):
         return dict(zip(names, texts, strict=False))
 
     def combine_replies(self, table: TablePlan, asked: Mapping[str, str]) -> dict[str, str]:
-        """Take replies that give several columns one field as a change; return the other replies.
+        """Return the replies, except those that assign several columns to one field.
 
-        `asked` names the column of each guess. Applied singly, only the last reply would count.
+        `apply` makes those as one change; applied singly, only the last would count. `asked` has
+        the column name for each question key.
         """
         columns = BY_CODE[table.register].columns if table.register else ()
         fields, replies = {column.heading: column.field for column in columns}, self.replies
@@ -371,7 +373,10 @@ class TableReadingForm(PlanChangeForm):
         return {k: reply for k, reply in replies.items() if asked.get(k) not in self._replied_uses}
 
     def apply(self, editor: PlanEditor) -> None:
-        """Change the parts before the whole: a new range or register drops what no longer fits."""
+        """Apply every changed input to the plan, the range and the register last.
+
+        A new range or register drops the choices that no longer fit.
+        """
         shown, cleaned = self.shown or editor, self.cleaned_data
         table, switched_on = deepcopy(shown.table), shown.switched_on
         self._change_columns(editor, table)

@@ -26,7 +26,7 @@ def format_question(question: JobQuestion) -> str:
 
 
 def add_question_texts(questions: Collection[Any]) -> None:
-    """Set `words` on each question, and whether others are like it, for the template."""
+    """Set the display text `words`, and `has_alike` if others are similar, on each question."""
     for question in questions:
         question.has_alike = len(questions_like(question, questions)) > 1
         question.words = format_question(question)

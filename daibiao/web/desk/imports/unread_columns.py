@@ -22,7 +22,7 @@ class SkipSheetForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def skip_sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
-    """Leave a sheet out, or take its file for a news item; other requests lead to its grid."""
+    """Leave a sheet out of the import, or treat its file as news; else redirect to its editor."""
     desk, job, by = get_job(request, pk)
     opened = get_object_or_404(JobSheet, pk=sheet, job=job)
     pressed = cleaned_or_refused(SkipSheetForm(request.POST))

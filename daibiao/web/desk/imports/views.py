@@ -64,7 +64,7 @@ SOURCES_A_PAGE = 20
 
 @dataclass(frozen=True)
 class WrittenBatch:
-    """`registers` are (slug, name, new, changed) of what was written."""
+    """A finished import as the list shows it; `registers` are (slug, name, new, changed)."""
 
     batch: ImportBatch
     files: list[str]

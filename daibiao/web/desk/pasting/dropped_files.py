@@ -23,7 +23,10 @@ from daibiao.web.form_input import PresenceField, cleaned_or_refused
 
 
 class FilesForm(forms.Form):
-    """The buttons name their row. A photograph gets its `place` with the item `target`."""
+    """The buttons of the uploaded-files list; each holds the id of its file.
+
+    `place` attaches a photograph to the news item `target`, and `unplace` detaches it.
+    """
 
     take_up = KeyField(required=False)
     place = KeyField(required=False)
@@ -76,7 +79,7 @@ def _correct(request: HttpRequest, desk: Desk, rows: QuerySet[NewsItem]) -> Http
 
 
 def _take_up(row: NewsItem, desk: Desk) -> None:
-    """Let the file wait as a news item. Raises Refused."""
+    """Make a set-aside, voided or filed upload a pending news item. Raises Refused."""
     known, today = TownLookups(desk.town, row.year), timezone.localdate()
     if row.state == ItemState.SET_ASIDE:
         news_items.take_up(item=row, by=desk.author)

@@ -61,10 +61,10 @@ def year_of_news(desk: Desk) -> int:
 def take_folder(
     request: HttpRequest, desk: Desk, files: Files, year: int, *, has_news: bool, ticket: str = ""
 ) -> HttpResponse:
-    """Take in the files, and lead to the import if it has work, else to the list of files.
+    """Store an uploaded folder's files, and redirect to their import or to the list of files.
 
-    `has_news` says that news items were sent ahead; the same `ticket` gives the same import.
-    Raises Refused.
+    `has_news` says that news items were sent ahead; the same `ticket` gives the same import. Raises
+    Refused.
     """
     is_for_import = not any((file.name or "").lower().endswith(DOCUMENTS) for file in files)
     if is_for_import and not has_news:
@@ -101,12 +101,12 @@ def take_folder(
 
 
 def import_file(desk: Desk, file: IncomingFile, year: int) -> HttpResponse:
-    """Lead to the import of a file that was first taken for a news item. Raises Refused."""
+    """Start a table import of a file first read as news, and redirect to it. Raises Refused."""
     return _start_import(desk, [SimpleUploadedFile(file.name, file.content)], year, "")
 
 
 def import_items(desk: Desk, year: int) -> HttpResponse:
-    """Lead to the import of the year's waiting news items. Raises Refused if there are none."""
+    """Start and redirect to an import of the year's pending news. Raises Refused if none."""
     return _start_import(desk, [], year, "", _unrecorded_items(desk, year))
 
 
@@ -116,7 +116,7 @@ def _unrecorded_items(desk: Desk, year: int) -> list[NewsItem]:
 
 @require_POST
 def take_portion(request: HttpRequest) -> JsonResponse:
-    """Take in news items and reports; answer which of the files are still to be sent."""
+    """Store the news and reports of a partial upload; return the other files' indexes as JSON."""
     desk = get_desk(request)
     must_write(desk)
     desk.must_see(PersonalData.WORKBOOK)

@@ -83,11 +83,11 @@ LABELS = {
 
 
 class PasteForm(forms.Form):
-    """The box. Once events are being confirmed, `event` holds the prefixes of their forms.
+    """The form into which the clerk pastes text or drops files to record an event.
 
-    `waiting` holds those of the texts that have not been shown yet.
-    `further` is the button that records an event and asks for another from the same text.
-    `has_news` says that the news items among the files were sent ahead.
+    Once events are being confirmed, `event` holds the prefixes of their forms, and `waiting` those
+    of the texts not shown yet. `further` is the button that records an event and asks for another
+    from the same text. `has_news` says that the news items among the files were sent ahead.
     """
 
     text = MultilineField(label="文字", required=False, max_length=MAX_CHARACTERS)
@@ -108,14 +108,14 @@ class PasteForm(forms.Form):
 
 
 class WaitingTextForm(forms.Form):
-    """A text that was carried through the page of another, with its photographs."""
+    """Hidden fields that carry a pasted text and its photographs until its turn comes."""
 
     file = forms.CharField(required=False)
     text = MultilineField(required=False, max_length=MAX_CHARACTERS)
     photos = ListField(forms.CharField(), required=False)
 
     def pasted(self) -> PastedText:
-        """Raises InvalidInput."""
+        """Return the carried text with its file name and photographs. Raises InvalidInput."""
         data = cleaned_or_refused(self)
         return PastedText(
             data["text"], data["file"], [*filter(None, map(load_photo, data["photos"]))]
@@ -123,7 +123,11 @@ class WaitingTextForm(forms.Form):
 
 
 class RedrawForm(forms.Form):
-    """Another kind or recorded event was chosen (`look`), or a proposed correction (`use`)."""
+    """The buttons that redraw the page without saving.
+
+    `look`: another event kind or recorded event was chosen. `use`: a proposed correction was
+    accepted.
+    """
 
     look = PresenceField()
     use = PresenceField()
@@ -136,13 +140,11 @@ def _people(label: str) -> forms.MultipleChoiceField:
 
 
 class TextForm(forms.Form):
-    """What no register's form holds: the kind, who asked leave, words for the report, photographs.
+    """The inputs for a pasted text beside the register's form: kind, leave, wording, photos.
 
-    Its choices come from the text, which is read again when it is sent. What was sent only to
-    have another form drawn is shown again without being judged.
-
-    `register` and `shown_type` say which register's form was on the page; `typed` holds the clerk's
-    values from the forms before it.
+    Its choices come from the text, which is parsed again when it is posted. Data posted only to
+    redraw the page is shown again without validation. `register` and `shown_type` say which
+    register's form was on the page; `typed` holds the clerk's values from the forms before it.
     """
 
     is_wanted = forms.BooleanField(label="登记这一件", required=False, initial=True)
@@ -262,7 +264,7 @@ class TextForm(forms.Form):
 
     @property
     def _is_still_to_begin(self) -> bool:
-        """Whether a text on today's event names an hour to come; without one it may be over."""
+        """Whether the text announces an event later today; False if it names no hour."""
         proposal = self.proposal
         if proposal.is_news or proposal.found.day != self.today:
             return False
@@ -271,7 +273,7 @@ class TextForm(forms.Form):
 
     @cached_property
     def _findings(self) -> list[Finding]:
-        """What was read belongs to the text's first event; for a further one it is on offer."""
+        """The values found in the text; for a further event of that text they are only offered."""
         findings = self.proposal.findings
         return [replace(f, is_offer=True) if self.pasted.is_further else f for f in findings]
 
@@ -280,7 +282,10 @@ class TextForm(forms.Form):
         return ReportFacts(ReportScope(self.known.township, Period.year(self.known.year)))
 
     def _offer_people(self, name: str, matches: Iterable[ChainMatch]) -> None:
-        """Those known by a nickname stand with the questions, where they can be changed."""
+        """Set a field's choices to the matched deputies, except those matched by a nickname.
+
+        Those appear among the name questions, where the clerk can change them.
+        """
         field = self.fields[name]
         assert isinstance(field, forms.ChoiceField)  # noqa: S101 - declared above
         field.choices = [
@@ -325,7 +330,10 @@ class TextForm(forms.Form):
         return f"{name} {match.answer}" if question.is_undecided else name
 
     def preselect_answers(self, marks: Mapping[int, str]) -> None:
-        """Answer an unclear line as the recorded event's roll does, which may hold a correction."""
+        """Preselect each "who is this?" choice that fits the event's stored attendance.
+
+        `marks` has each deputy's presence by person id, which the clerk may already have corrected.
+        """
         for number, asked in enumerate(self.name_questions):
             fitting = [
                 key for key, m in asked.options.items() if marks.get(m.person.pk) == m.presence
@@ -334,7 +342,7 @@ class TextForm(forms.Form):
                 self.initial.setdefault(f"who-{number}", fitting[0])
 
     def offer_recorded(self, alike: Sequence[RecordedEvent]) -> dict[str, RecordedEvent]:
-        """Offer these events and those of the weeks around today, and return them by key."""
+        """Offer `alike` and the events of nearby weeks to merge into; return them by key."""
         offered = {one.key: one for one in (*alike, *events_near(self.known.township, self.today))}
         self.recorded = offered
         must_choose = bool(alike) or self.proposal.type is None
@@ -354,13 +362,13 @@ class TextForm(forms.Form):
 
     @property
     def keeps_text(self) -> bool:
-        """Whether the text reports the event, and so is material for later papers."""
+        """Whether the text reports on a past event, and so is stored for writing reports."""
         is_report = self.proposal.is_news or (self.pasted.name and not self.proposal.is_planned)
         return bool(is_report) and not self.pasted.is_further
 
     @property
     def source(self) -> PickableText:
-        """The text by sentences, with the words that gave a value marked."""
+        """The pasted text split into sentences, with the words that gave a form value marked."""
         origins = {finding.words: LABELS[finding.field] for finding in self._findings}
         text = StorySource("", self.pasted.name or "原文", self.pasted.text)
         return pickable(text, self._facts, origins=origins, by_sentence=True)
@@ -379,11 +387,11 @@ class TextForm(forms.Form):
 
     @property
     def _may_be_story(self) -> bool:
-        """An item that leaves its kind or its day open may tell no event at all."""
+        """Whether the news may be an example case, not an event: its kind or day is unknown."""
         return self.keeps_text and not (self.proposal.type and self.proposal.found.day)
 
     def reading_of(self, name: str) -> Reading | None:
-        """Return what the text says of a value, or None if it says nothing."""
+        """Return a field's source words and suggested values from the text, or None if none."""
         findings = [finding for finding in self._findings if finding.field == name]
         offers = tuple(Offer(f.value, f.value, f.words) for f in findings if f.is_offer)
         origin = next((f.words for f in findings if not f.is_offer and name != "title"), "")
@@ -451,7 +459,10 @@ class TextForm(forms.Form):
         return self.without_residents(told)
 
     def without_residents(self, words: str) -> str:
-        """Refuse a resident of the records, and ask once about what may be a name."""
+        """Return the words, or raise ValidationError if they name a known resident.
+
+        A word that only may be a name is refused once; sending it again confirms it.
+        """
         if not words:
             return words
         if name := self._facts.residents.find(words):
@@ -518,7 +529,7 @@ class TextForm(forms.Form):
         return {asked.nickname: match.person for asked, match in self._answers if asked.nickname}
 
     def _remember_asked(self, marks: Sequence[str]) -> None:
-        """Put the marks into the page that comes back, so that a second press confirms them."""
+        """Add these warnings' keys to the redrawn form, so that posting again confirms them."""
         changed = QueryDict(mutable=True)
         changed.update(self.data)
         changed[self.add_prefix("confirmed")] = " ".join([self["confirmed"].data or "", *marks])

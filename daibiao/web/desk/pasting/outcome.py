@@ -14,7 +14,7 @@ PLANNED = "现在是计划，不计入统计；办完以后把接龙或信息稿
 
 
 def describe_recorded(pasted: PastedEvent, entry: RegisterRow) -> str:
-    """Say what is stored now, and name a value that was sent but has no place in the register."""
+    """Return the message that says what was saved from a pasted text, and what was left out."""
     event = entry.shared
     if pasted.kind == DISPUTE:
         return f"已把“{entry.row.title}”记为事例，写进报告。再登记这起纠纷，才计入纠纷统计。"
@@ -41,7 +41,7 @@ def describe_recorded(pasted: PastedEvent, entry: RegisterRow) -> str:
 
 
 def dispute_address(story: RegisterRow) -> str:
-    """Return the form of a new dispute that is filled from a recorded news item."""
+    """Return the URL of the new-dispute form, prefilled from a recorded news item."""
     return reverse("row-new", args=["disputes"], query={"from": f"{story.slug}:{story.row.pk}"})
 
 

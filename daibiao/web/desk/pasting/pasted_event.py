@@ -50,10 +50,10 @@ COUNTS = ("deputies", "opinions", "visitors")
 
 @dataclass(frozen=True)
 class Sent:
-    """What came back in the form of the register `slug`: for a new `kind`, or a stored `row`.
+    """The posted data of register `slug`'s form, for a new event of `kind` or a stored `row`.
 
-    `values` are the clerk's own among the `texts` (on a stored row's form, those that differ), and
-    what she typed into the forms that were shown before.
+    `texts` are all posted inputs. `values` are those that the clerk entered (on a stored row's
+    form, those changed), with what the clerk typed into the forms shown before.
     """
 
     values: Mapping[str, str] = field(default_factory=dict)
@@ -68,7 +68,11 @@ class Sent:
 
 
 class PastedEvent:
-    """`form` asks about the text, `shown` is the register's form, and `same` the row to join."""
+    """A pasted text about an event, with the forms in which the clerk confirms it.
+
+    `form` asks about the text, `shown` is the register's form, and `same` the recorded event to
+    merge into, if any.
+    """
 
     def __init__(self, form: TextForm, sent: Sent) -> None:
         self.form, self.sent = form, sent
@@ -92,7 +96,7 @@ class PastedEvent:
 
     @classmethod
     def posted(cls, form: TextForm) -> PastedEvent:
-        """Read the register's form that was sent together with `form`."""
+        """Build the event from a posted `TextForm` and the register's form posted with it."""
         data, slug = cast(QueryDict, form.data), form["register"].data
         if slug not in {*map(register_of, (*EVENT_TYPES, *STORY_TYPES))}:
             return cls(form, Sent())
@@ -136,7 +140,7 @@ class PastedEvent:
         }
 
     def _with_year(self, day: str) -> str:
-        """A day that is typed without a year lies in the year of the item's folder."""
+        """Return the typed date, with the year of the news item's folder added if it has none."""
         expanded = expand_shorthand(day, self.form.today)
         written = dates.read_text(expanded).days
         lacks_year = bool(written) and written[0].month and not written[0].year
@@ -150,14 +154,14 @@ class PastedEvent:
         return parsed.values.get(column), [*parsed.wrong.values()]
 
     def _find_same(self) -> RecordedEvent | None:
-        """Offer the recorded events, and return the chosen one. A story joins no event."""
+        """Offer similar recorded events; return the chosen one, or None as for an example case."""
         alike = [*self.alike, *self.proposal.alike, *self._recorded_on_form()]
         offered = self.form.offer_recorded([*dict.fromkeys(alike)])
         answer = self.form["same"].value() or ""
         return None if self.is_story else offered.get(answer)
 
     def _recorded_on_form(self) -> list[RecordedEvent]:
-        """The event whose form was sent stays on offer, whatever day was typed there."""
+        """Return the recorded event whose form was posted, to offer it whatever its new date."""
         register, town = BY_SLUG.get(self.sent.slug), self.known.township
         if not (register and register.event_kind and self.sent.row):
             return []
@@ -166,7 +170,7 @@ class PastedEvent:
 
     @property
     def was_shown(self) -> bool:
-        """Whether the form that came back is the one to be saved."""
+        """Whether the posted form is that of the register and event now chosen."""
         sent = self.sent
         if self.same:
             return (sent.slug, sent.row) == (self.slug, self.same.row)
@@ -180,7 +184,7 @@ class PastedEvent:
 
     @cached_property
     def texts(self) -> dict[str, str]:
-        """What is to be saved: the form as it was sent, or else the values in its columns."""
+        """The input to save, by column: as posted, or mapped from another register's form."""
         texts = texts_for(self.slug, self.values, self.kind)
         if not self.was_shown:
             return texts
@@ -189,7 +193,7 @@ class PastedEvent:
 
     @property
     def roll_column(self) -> str:
-        """The column of those present; "" for a story."""
+        """The name of the register's column of attendees; "" if the text is an example case."""
         return columns_of(self.slug).get("roll", "")
 
     @property
@@ -216,7 +220,7 @@ class PastedEvent:
         return replace(shown, sheet=sheet, omitted=self._omitted)
 
     def _added_to(self, stored: RowFormState) -> dict[str, str]:
-        """The roll keeps those of whom the text says nothing."""
+        """Return by column what the text adds to a recorded event; unmentioned attendees stay."""
         entry, roll = stored.register_row, self.roll_column
         assert entry is not None  # noqa: S101 - the form of a stored row
         day, month_only = first_of(self.when), isinstance(self.when, Month)
@@ -227,7 +231,7 @@ class PastedEvent:
 
     @property
     def named(self) -> list[ChainMatch]:
-        """Those whose mark the text proposes."""
+        """The deputies whom the text names as present or on leave."""
         is_further = self.form.pasted.is_further
         return [] if is_further else [*self.proposal.present, *self.proposal.excused]
 
@@ -237,7 +241,10 @@ class PastedEvent:
         return [one for one in self.known.persons if marks.get(one.pk) == Presence.PRESENT]
 
     def _readings(self, texts: Mapping[str, str]) -> dict[str, Reading]:
-        """The roll and each column with a value or an offer get one, which keeps them in sight."""
+        """Return, by column, the source words and suggestions to show beside its input.
+
+        The attendees and every filled column get at least an empty entry, which keeps them visible.
+        """
         readings = {name: Reading() for name in (*filter(texts.get, texts), self.roll_column)}
         for name, column in columns_of(self.slug).items():
             if reading := self.form.reading_of(name):
@@ -247,7 +254,7 @@ class PastedEvent:
     # What the page shows.
 
     def context(self, request: HttpRequest, desk: Desk) -> dict[str, Any]:
-        """Return what `event.html` takes. No field has the focus: the text is read first."""
+        """Return the context for `event.html`, with no field focused: the text is read first."""
         context = form_context(request, desk, self.shown, self.known)
         context["on_leave"] |= {self.known.called(match.person) for match in self.proposal.excused}
         return context | {"pasted": self, "form": self.form, "focus": ""}
@@ -260,12 +267,12 @@ class PastedEvent:
 
     @property
     def typed(self) -> str:
-        """The clerk's values for a hidden field: a column that this form lacks may come back."""
+        """The clerk's values, URL-encoded for a hidden field, to survive a change of register."""
         return urlencode(self.sent.values)
 
     @property
     def may_be_plan(self) -> bool:
-        """Whether it is of today and not known to be over. The day alone does not tell."""
+        """Whether the event is today and not known to be over, so it may be saved as a plan."""
         is_open = self.same is None or self.same.event.standing == Standing.PLANNED
         is_today = first_of(self.when) == self.form.today
         return is_today and is_open and not (self.proposal.is_news or self.is_story)
@@ -283,7 +290,7 @@ class PastedEvent:
 
     @property
     def lost_headings(self) -> list[str]:
-        """What was sent with the form of another register, and has no column in this one."""
+        """The headings of values typed into another register's form that this one cannot store."""
         kept = {*columns_of(self.slug), *self.texts}
         lost = [name for name, text in self.sent.values.items() if text and name not in kept]
         own = [name for name in lost if name in self.sent.texts and name not in COUNTS]

@@ -101,7 +101,7 @@ def _check_day(pasted: PastedEvent) -> dict[str, FieldError]:
 
 
 def _ask_about_day(pasted: PastedEvent) -> tuple[Question, ...]:
-    """A text of one day that joins an event of another has mostly got the wrong event."""
+    """Return a question if the text's date is not that of the event, probably the wrong one."""
     told, day = pasted.proposal.found.day, first_of(pasted.when)
     if not (pasted.same and pasted.was_shown and told and day) or pasted.same.event.month_only:
         return ()
@@ -115,7 +115,10 @@ def _ask_about_day(pasted: PastedEvent) -> tuple[Question, ...]:
 
 
 def _check_words(pasted: PastedEvent) -> dict[str, FieldError]:
-    """Everybody reads a title and a place, so a text's residents are kept out of them."""
+    """Return errors by column for a resident's name in the title or place, which all can read.
+
+    A new session without a title is an error too.
+    """
     wrong, stored = {}, pasted.stored.texts if pasted.stored else {}
     if pasted.kind == SESSION and not (pasted.same or pasted.texts.get(TITLE)):
         wrong[TITLE] = FieldError("请写明是第几届第几次会议")
@@ -129,7 +132,7 @@ def _check_words(pasted: PastedEvent) -> dict[str, FieldError]:
 
 
 def _confirmed(pasted: PastedEvent, present: tuple[Person, ...]) -> ConfirmedEvent:
-    """Raises EditConflict if somebody changed the roll that the clerk is sending."""
+    """Return the event to save. Raises EditConflict if somebody changed its attendees meanwhile."""
     form, proposal, columns = pasted.form, pasted.proposal, columns_of(pasted.slug)
     roll, is_edit = pasted.roll_column, pasted.was_shown and pasted.same is not None
     stored = pasted.stored_present if is_edit and roll in pasted.texts else []
@@ -173,7 +176,10 @@ def _confirmed(pasted: PastedEvent, present: tuple[Person, ...]) -> ConfirmedEve
 
 
 def _show_refusal(pasted: PastedEvent, refused: ParsedForm) -> None:
-    """An error of another register's row, such as a deputy's report, has no field here."""
+    """Put the errors and questions on the register's form, to show it again.
+
+    An error about another register's row, such as a deputy's report, becomes a non-field error.
+    """
     columns = {column.name for column in get_form_fields(pasted.slug)}
     wrong = {n if n in columns else NON_FIELD: error for n, error in refused.wrong.items()}
     sheet = replace(pasted.shown.sheet, wrong=wrong, questions=refused.questions)

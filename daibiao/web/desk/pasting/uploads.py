@@ -31,10 +31,10 @@ PHOTO_FIELDS = ("name", "brought", "digest", "size", "width", "height")
 
 @dataclass
 class PastedText:
-    """A text about one event, from the box or from the file `name` in a folder of `year`.
+    """A text about one event, pasted or read from the file `name` in a folder of `year`.
 
-    It `is_further` if one event has been recorded from it already. `guessed` are photographs that
-    only may be of it.
+    `is_further`: one event has already been recorded from it. `guessed` are photographs that may,
+    but need not, belong to it.
     """
 
     text: str
@@ -52,7 +52,7 @@ class Uploads:
 
 
 def is_folder(text: str, files: Sequence[UploadedFile[bytes]]) -> bool:
-    """Whether the box holds more than one event's text, or something that is no such text."""
+    """Whether an upload is handled as a folder: several documents, a report or a lone table."""
     others = [file for file in files if not (file.name or "").lower().endswith(PICTURE_ENDINGS)]
     if len(others) != 1:
         return len(others) > 1
@@ -68,7 +68,7 @@ def is_folder(text: str, files: Sequence[UploadedFile[bytes]]) -> bool:
 
 
 def sort_uploads(text: str, files: Sequence[UploadedFile[bytes]]) -> Uploads:
-    """Return one text for each event. Loose photographs join the first."""
+    """Return a text for the pasted words and for each document; photographs go to the first."""
     uploads, photos = Uploads([PastedText(text)] if text else []), []
     for file in files:
         name, content = file.name or "", file.read(MAX_ATTACHMENT_BYTES + 1)

@@ -27,7 +27,7 @@ from daibiao.web.form_input import posted_data, status_of
 
 @require_http_methods(["GET", "POST"])
 def paste_event(request: HttpRequest) -> HttpResponse:
-    """Show the box, propose events from what was sent, or record those that were confirmed."""
+    """Show the paste form, propose events from its text and files, or save confirmed events."""
     desk = get_desk(request)
     must_write(desk)
     initial = {"text": request.GET.get("text", "")}
@@ -55,7 +55,7 @@ def paste_event(request: HttpRequest) -> HttpResponse:
 
 
 def _are_of_items(desk: Desk, form: PasteForm) -> bool:
-    """Whether the box holds only photographs, and one is named after a news item."""
+    """Whether only photographs were uploaded, and one is named after a news item."""
     names = [file.name or "" for file in form.cleaned_data["files"]]
     if form.cleaned_data["text"] or not desk.may_see(PersonalData.WORKBOOK):
         return False
@@ -90,7 +90,7 @@ def _render_events(request: HttpRequest, desk: Desk, events: list[PastedEvent]) 
 
 
 def _record(request: HttpRequest, desk: Desk, box: PasteForm) -> HttpResponse:
-    """Record each event that is in order; one that is not comes back, before those that wait."""
+    """Save each valid event; show an invalid one again, or else the next waiting text."""
     known = lookups_for(desk)
     sent = [
         PastedEvent.posted(TextForm(request.POST, prefix=prefix, known=known))

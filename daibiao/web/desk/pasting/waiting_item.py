@@ -44,7 +44,7 @@ class ItemForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def review_item(request: HttpRequest) -> HttpResponse:
-    """Show the named item or else the next that waits, or do what its pressed button says."""
+    """Show a pending news item, the requested or the next; a POST records or reclassifies it."""
     desk = get_desk(request)
     must_write(desk)
     desk.must_see(PersonalData.WORKBOOK)
@@ -105,7 +105,7 @@ def _record(request: HttpRequest, desk: Desk, form: ItemForm, item: NewsItem) ->
 
 
 def _go_on(desk: Desk, form: ItemForm, item: NewsItem) -> HttpResponse:
-    """Take the item out of the import that it was opened from and lead there, else to the next."""
+    """Take the item out of the import that opened it and redirect there, else to the next item."""
     jobs = ImportJob.objects.filter(township=desk.town, state__in=IN_REVIEW)
     if job := jobs.filter(pk=form.cleaned_data["job"]).first():
         leave_out(job=job, item=item.pk, by=desk.author)
