@@ -36,9 +36,9 @@ class ShownVersionForm(forms.Form):
 def get_desk_and_report(
     request: HttpRequest, key: int, *, with_records: bool = False
 ) -> tuple[Desk, Report]:
-    """Return the desk, switched to the report's town, and the report as its reader may see it.
+    """Return the desk, switched to the report's town, and the report as the user may see it.
 
-    A draft has today's records in it; only a POST stores that.
+    A draft's linked values are updated from the current records; only a POST saves that update.
     Raises NotLoggedIn, PermissionDenied, Http404.
     """
     desk, report = _find_report(request, key)
@@ -55,9 +55,9 @@ def get_desk_and_report(
 
 
 def _store_what_was_shown(request: HttpRequest, report: Report) -> None:
-    """Store the draft by today's records, if the form may come from a page that showed it so.
+    """Save the draft updated from the current records, if the posting page may have shown that.
 
-    The form then gets the stored version, unless the records have moved again since.
+    The posted version becomes the saved one, unless the records have changed again since.
     """
     form = ShownVersionForm(request.POST)
     version = form.cleaned_data["version"] if form.is_valid() else None
@@ -70,7 +70,10 @@ def _store_what_was_shown(request: HttpRequest, report: Report) -> None:
 
 
 def _withhold_confidential_words(report: Report) -> None:
-    """A signed text does not follow the records, and neither do the quotations of an author."""
+    """Remove from the loaded report, unsaved, quotations of records that are now confidential.
+
+    Signed texts and quotations typed by an author are not updated from the records.
+    """
     stored = draft_of_report(report)
     if (shown := withhold_confidential(stored, report)) != stored:
         report.document = dump_document(document_of(report).with_text(shown))
@@ -94,12 +97,12 @@ def _find_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
 
 
 def hide_list_cells(report: Report, draft: Draft) -> None:
-    """Mask in this answer what the draft's lists hold in columns that its reader may not see."""
+    """Mask, for this request, the cells of the draft's lists that the user may not see."""
     hide_cells(hidden_cells(report, draft, current_reader()))
 
 
 def readable_text(desk: Desk, report: Report, paragraphs: list[dict[str, Any]]) -> Draft:
-    """Return the stored paragraphs of an edition or of a copy as this reader may see them."""
+    """Return stored paragraphs as a draft, without confidential words the user may not see."""
     draft = from_stored(paragraphs)
     may_see = desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER)
     return draft if may_see else withhold_confidential(draft, report)
@@ -120,7 +123,7 @@ def require_writer(desk: Desk, report: Report) -> None:
 
 
 def _desk_for_a_report(request: HttpRequest) -> Desk:
-    """A report has its own period, so its pages need no note on which year they show."""
+    """Return the reporting desk without its past-year notice, as a report has its own period."""
     return replace(get_reporting_desk(request), looks_back=False)
 
 
@@ -130,6 +133,6 @@ def parse_number(text: str) -> int:
 
 
 def get_span(desk: Desk, key: str) -> ReportSpan:
-    """Return the span of the desk's year with this key, by default the office's own period."""
+    """Return the reporting period with this key in the desk's year, or else the default one."""
     offered = spans(desk.town, desk.year, desk.period)
     return next((span for span in offered if span.key == key), offered[0])

@@ -54,9 +54,10 @@ SETTLED = "#settled"  # tells the editor to drop its copy of the unsaved text
 
 @require_http_methods(["GET", "POST"])
 def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
-    """The whole text in one box, a counted number as 【14#training.sessions】.
+    """Show a report's whole text for editing, or save it on a POST.
 
-    The editor gets it as JSON, with what has moved in it.
+    The editor gets JSON, with a notice of the values that the records changed. Without JavaScript
+    it is one text box, with a linked number written as 【14#training.sessions】.
     """
     desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
@@ -129,7 +130,7 @@ def _write(request: HttpRequest, desk: Desk, report: Report, form: ReportTextFor
 
 
 def _clash_choices(request: HttpRequest, report: Report, merged: MergedDraft) -> ClashChoicesForm:
-    """Return the choices, unbound unless they were made against the text as it is now."""
+    """Return the form for resolving edit conflicts, bound only if it is for the current text."""
     seen = ComparedVersionForm(request.POST)
     is_current = seen.is_valid() and seen.cleaned_data["compared"] == report.version
     return ClashChoicesForm(request.POST if is_current else None, clashes=len(merged.clashes))
@@ -182,7 +183,7 @@ def _conflict_response(
 
 
 def _sides(clash: MergeClash) -> list[list[ComparedText]]:
-    """Return their words and ours, each with what only that side has."""
+    """Return the other writer's and this user's text of a conflict, with differences marked."""
     theirs, ours = Draft(clash.theirs).text, Draft(clash.ours).text
     sides = zip((theirs, ours), compared_words(theirs, ours), strict=True)
     return [words if text else [] for text, words in sides]

@@ -40,7 +40,7 @@ _NUMBER = lazy_re(rf"[约近-]?[\d{NUMERAL}][\d{NUMERAL}.,点余多万亿 ]*[%�
 
 
 def takes_questions(row: ValueRow) -> bool:
-    """Return whether words in the row's box ask for a number or a day, rather than being text."""
+    """Return whether text typed for this blank or value may search for a number or a date."""
     mention = row.place.mention if row.place and row.can_be_linked else None
     return mention is not None and (mention.amount is not None or mention.family == "day")
 
@@ -48,7 +48,10 @@ def takes_questions(row: ValueRow) -> bool:
 def answer_card(
     words: str, row: ValueRow, table: StoredTable, report: Report, desk: Desk
 ) -> PlaceCard:
-    """Return the answers, the first highlighted; an empty card if the words are no question."""
+    """Return a popup card of the recorded values that match the words typed for a blank.
+
+    The first is highlighted. The card is empty if the words are a literal value and not a search.
+    """
     is_open = row.state is ValueState.OPEN and bool(report.lists)
     shown, column = open_place_at(report, row.start, desk.author) if is_open else (None, None)
     try:
@@ -104,7 +107,7 @@ def _choose(offer: ValueOffer, row: ValueRow, report: Report) -> CardAction:
 
 
 def lower_bound_actions(total: FigureResult, row: ValueRow, report: Report) -> Iterator[CardAction]:
-    """Yield a press that writes a lower bound as the user's own number."""
+    """Yield a button that inserts an incomplete count (至少5次) as a number typed by the user."""
     amount = row.place.mention.amount if row.place else None
     if not (total.basis is Basis.AT_LEAST and total.value and row.takes_typing and amount):
         return
@@ -120,19 +123,19 @@ def lower_bound_actions(total: FigureResult, row: ValueRow, report: Report) -> I
 
 
 def waiting_rows_link(total: FigureResult) -> Iterator[CardAction]:
-    """Yield the way to the imported rows that the total lacks until they are answered."""
+    """Yield a link to the import page if the total lacks rows that await the clerk's reply."""
     if total.has_gap(Cause.UNWRITTEN):
         yield CardAction("去答复导入的问题", url=reverse("import"), leaves_page=True)
 
 
 def rows_url(code: str, report: Report) -> str:
-    """Return the address of the rows that a figure counts in this paper; "" for any other key."""
+    """Return the URL that lists the rows a figure counts in this report; "" for other keys."""
     query = {"report": report.pk, "rows": 1}
     return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
 
 
 def _column_card(words: str, shown: ShownList, column: int, facts: ReportFacts) -> PlaceCard:
-    """Return the columns whose names have the words, and the figures that each row can count."""
+    """Return a card of the record fields and counts that match the words, for a list column."""
     named = {
         link: name
         for _, group in shown.link_choices

@@ -8,10 +8,10 @@ Fields = Mapping[str, str | int | Sequence[str]]
 
 @dataclass(frozen=True)
 class CardAction:
-    """A press that sends `fields` to the edit called `verb`, or else opens the dialog at `url`.
+    """A button on the editor's popup card: it posts `fields` to the edit `verb`, or opens `url`.
 
-    `detail` is the address of what the pane shows while it is highlighted. The `url` of one that
-    `leaves_page` is another page.
+    `url` opens as a dialog, or as another page if `leaves_page`. `detail` is the URL of what the
+    side pane shows while the button is highlighted.
     """
 
     label: str
@@ -32,11 +32,12 @@ class CardAction:
 
 @dataclass(frozen=True)
 class PlaceCard:
-    """`name` tells the place from the others. `minor` are the actions in its foot.
+    """The popup card under a blank, value or finding in the editor: messages and buttons.
 
-    `entry` sends what is typed as its field `entry_field`, if it has a verb. The box of a card that
-    `asks` also takes a question; the card of its answers `asks` if the words were taken for one.
-    `detail` is as for an action.
+    `name` identifies the spot in the text. `minor` are the buttons in the card's footer. `entry` is
+    a text box that posts as `entry_field`, if it has a verb. With `asks` that box also searches the
+    records; on a card of results, `asks` says that the words were treated as a search. `detail` is
+    the URL for the side pane.
     """
 
     name: str

@@ -45,14 +45,14 @@ STANDINGS = {
 
 
 class PageForm(forms.Form):
-    """`shown` are the keys of the cases that the page had. `preview` asks for one's hints."""
+    """`shown` are the keys of the example cases listed; `preview` asks for one case's hints."""
 
     shown = ListField(forms.CharField(max_length=40), required=False)
     preview = forms.CharField(max_length=40, required=False)
 
 
 class CaseForm(forms.Form):
-    """One case: whether it is kept, and the sentence that will be read."""
+    """Whether a record is told as an example case in the report, and the sentence that tells it."""
 
     keep = forms.BooleanField(label="写进报告", required=False)
 
@@ -74,18 +74,18 @@ class CaseForm(forms.Form):
 
     @property
     def texts(self) -> dict[str, str]:
-        """The story to store."""
+        """The record's problem, action and result, or whole sentence, to store, by part name."""
         return self.offered.texts_for(self.typed)
 
     @property
     def hints(self) -> list[Words]:
-        """The words of the sentence at which the clerk should look again."""
+        """The words in the typed sentence to double-check, such as a possible person's name."""
         marked = (words for words in highlighted(self.typed, self.facts) if words.hint)
         return [words for words in dict.fromkeys(marked) if words.text != self.resident]
 
     @property
     def resident(self) -> str:
-        """A resident's name in the clerk's words, which keeps them out of the paper."""
+        """A resident's name found in the typed sentence, which blocks saving it, or ""."""
         return self.facts.residents.find("\n".join(self.texts.values()))
 
     @property
@@ -94,7 +94,7 @@ class CaseForm(forms.Form):
 
     @property
     def doubt(self) -> str:
-        """What to look at before keeping it; nothing if the record says that it was done."""
+        """A warning that the matter may be unfinished or private, or "" if there is none."""
         is_stated = stated_outcome(self.case.record.row, self.facts.scope.cut_off)
         if is_stated and self.case.likelihood is not CaseLikelihood.PRIVATE:
             return ""

@@ -25,7 +25,7 @@ MAX_RECORDS_SHOWN = 30
 
 
 def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
-    """A table's total rests on the cells above it, and a list's cell on its row's record."""
+    """Return the template context that explains a table's computed total or a list's cell."""
     title = table_chip_name(code)
     now = (
         "同一列各行相加，比率是同一行的两个数相除"
@@ -37,7 +37,7 @@ def table_cell_context(desk: Desk, report: Report, code: str) -> dict[str, Any]:
 
 
 def _listed_records(desk: Desk, report: Report, code: str) -> Iterator[dict[str, str]]:
-    """Yield the name and the page of the record that each list has under this code."""
+    """Yield the register name and URL of each listed record that has this row code."""
     facts = recent_facts(ReportScope.of_report(report))
     with suppress(Refused):
         for shown in lists_of(report, desk.author):
@@ -68,7 +68,10 @@ def citation_context(citation: Citation, facts: ReportFacts) -> dict[str, Any]:
 
 
 def _record_context(record: CitableRecord, facts: ReportFacts) -> dict[str, Any]:
-    """Return only what a paper may quote; the record's own page controls access to the rest."""
+    """Return a cited record's register name, date, URL and quotable values for display.
+
+    The record's own page controls access to its other values.
+    """
     slug, key = record.address
     register = BY_SLUG.get(slug)
     headings = {column.field: column.heading for column in register.columns} if register else {}

@@ -22,7 +22,7 @@ NOT_YOURS = "这是县人大的报告，请用县人大的账号查看。"
 
 @dataclass(frozen=True, kw_only=True)
 class CountyDesk(Desk):
-    """`town` is the one that the officer viewed last; the report covers all towns."""
+    """A county officer's desk for a report on all towns; `town` is only the one viewed last."""
 
     county: County
 
@@ -40,7 +40,7 @@ class CountyDesk(Desk):
 
 
 def get_county_desk(desk: Desk, report: Report) -> CountyDesk:
-    """Raises PermissionDenied for everybody but the county's own officer."""
+    """Return the desk for a county report. Raises PermissionDenied except for its officer."""
     identity = desk.identity
     if (
         identity.role != Role.COUNTY
@@ -55,7 +55,7 @@ def get_county_desk(desk: Desk, report: Report) -> CountyDesk:
 
 @dataclass(frozen=True)
 class TownValue:
-    """`page` is the URL of the figure in that town."""
+    """One township's share of a county figure; `page` is the figure's URL for that township."""
 
     name: str
     value: Value

@@ -162,7 +162,7 @@ class _Writer:
 
 
 def chip_label(code: str) -> str:
-    """Return what a chip is called: its figure, or the kind of record that it quotes."""
+    """Return the label of a linked value in a draft: its figure's name, or its record's kind."""
     if citation := valid_citation(code):
         return KINDS[citation.kind].label
     if is_of_table(code):
@@ -190,7 +190,7 @@ def _rows_of(paragraph: Paragraph) -> str:
 
 
 def evidence_url_builder(report: Report) -> Address:
-    """Return a function that gives a chip's evidence URL."""
+    """Return a function that gives the evidence page's URL for a linked value in the report."""
 
     def address(placed: PlacedChip) -> str:
         query = urlencode({"report": report.pk, "start": placed.start})
@@ -200,12 +200,15 @@ def evidence_url_builder(report: Report) -> Address:
 
 
 def render_draft(report: Report, draft: Draft, address: Address) -> SafeString:
-    """Render the text of the page; `address` gives each chip's URL."""
+    """Render a report's draft as HTML; `address` gives the URL for each linked value."""
     return mark_safe(_Writer(report, draft, address, {}, "p").html())  # noqa: S308 - escaped above
 
 
 def render_copy(
     report: Report, draft: Draft, address: Address, now: Mapping[str, str]
 ) -> SafeString:
-    """Render another text for a dialog. `now` has what the records say of its outdated chips."""
+    """Render a signed edition or a copy as HTML for a dialog.
+
+    `now` has, by code, the current text of each linked value that the records have changed.
+    """
     return mark_safe(_Writer(report, draft, address, now, "copy").html())  # noqa: S308 - as above

@@ -45,7 +45,7 @@ class FindingForm(forms.Form):
 
 
 class FixForm(VersionForm, FindingForm):
-    """`stays` says that a marked sentence is kept."""
+    """Applies one finding's correction; with `stays`, a marked sentence is kept and unmarked."""
 
     stays = forms.ChoiceField(choices=[("kept", "保留")], required=False, widget=forms.HiddenInput)
 
@@ -76,7 +76,7 @@ class SpanForm(VersionForm):
 
 
 class FigureForm(SpanForm):
-    """A figure for a span. Fields such as `only.village` filter it; `whole` drops its filters."""
+    """Links a text span to a figure, filtered by fields such as `only.village` unless `whole`."""
 
     code = forms.CharField(
         label="指标", widget=forms.HiddenInput, error_messages={"required": "请从列表里选一个。"}
@@ -118,9 +118,9 @@ class ParagraphDecisionForm(VersionForm):
 
 
 class PartForm(forms.Form):
-    """`part` is a range of paragraphs such as 7-12, or "all"; `index` names a single paragraph.
+    """The paragraphs to work on: `part` is a range such as 7-12 or "all", `index` a single one.
 
-    Both count in the text of `version`.
+    Both refer to the report's text at `version`.
     """
 
     version = hidden_number(required=False)
@@ -146,7 +146,11 @@ class PartForm(forms.Form):
 
 
 class IncomingForm(PartForm):
-    """A pasted `text`. It may answer the report's last order, or be the reply to request `sent`."""
+    """A revised `text` pasted back into a report.
+
+    With `ordered` it is a chat model's reply to the last revision request; `sent` is the id of a
+    request to the model service that it replies to.
+    """
 
     text = forms.CharField(label="粘贴的文字", max_length=MAX_RETURNED_CHARACTERS, required=False)
     ordered = PresenceField()
@@ -154,9 +158,9 @@ class IncomingForm(PartForm):
 
 
 class OrderForm(PartForm):
-    """`wish` is a pressed button, which adds to the typed `instruction`.
+    """A request that a chat model revise the report; the button `wish` adds to `instruction`.
 
-    `shown` is the digest of the request that the person has read, and sends it.
+    `shown` is the digest of the request as the user read it; posting it sends the request.
     """
 
     instruction = forms.CharField(

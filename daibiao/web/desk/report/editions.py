@@ -91,7 +91,7 @@ class PublishEditionForm(forms.Form):
 
 
 def get_edition(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
-    """Raises NotLoggedIn, PermissionDenied, Http404."""
+    """Return the desk and a signed edition. Raises NotLoggedIn, PermissionDenied, Http404."""
     desk, row = get_desk_and_report(request, report)
     stored = row.editions.filter(number=edition).first()
     if stored is None:
@@ -139,7 +139,7 @@ def show_edition(request: HttpRequest, report: int, edition: int) -> HttpRespons
 
 
 def _findings_for(desk: Desk, edition: Edition) -> list[dict[str, str]]:
-    """The remarks on a draft are only for those who write the report."""
+    """Return an edition's findings, without reviewers' comments unless the user is a writer."""
     if edition.report.is_written_by(desk.author):
         return list(edition.findings)
     notes = document_of(edition.report).notes
@@ -148,9 +148,10 @@ def _findings_for(desk: Desk, edition: Edition) -> list[dict[str, str]]:
 
 
 def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
-    """Return each sentence with its facts as they were signed, linked to today's records.
+    """Return each sentence with the facts that supported it at signing, linked to records.
 
-    One that may no longer be told, such as an opinion that has become secret, is not shown.
+    A fact that may no longer be shown, such as an opinion that has become confidential, is replaced
+    by a notice.
     """
     sentences, report = signed_sentences(edition), edition.report
     book = FactBook(ReportFacts(ReportScope.of_edition(edition)))
@@ -166,9 +167,10 @@ def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
 
 
 def _list_drifts(edition: Edition) -> list[ListDrift] | None:
-    """Return how its lists differ from the records; None if that cannot be told any more.
+    """Return how an edition's lists of records differ from the current records.
 
-    Only the report knows which records a list takes, and it may have been given other settings.
+    None if that cannot be determined: only the report holds the lists' settings, and it may have
+    changed since signing.
     """
     if not edition.report.lists:
         return []
@@ -185,7 +187,7 @@ def _changed_records(edition: Edition, draft: Draft) -> dict[str, str]:
 
 
 def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> SafeString:
-    """Render the signed text; chips link to their frozen rows and are marked if outdated."""
+    """Render the signed text, with its values linked to their frozen rows and marked if stale."""
 
     def address(placed: PlacedChip) -> str:
         at = [edition.report_id, edition.number, placed.chip.code]

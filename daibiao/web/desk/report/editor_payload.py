@@ -22,7 +22,7 @@ def wants_json(request: HttpRequest) -> bool:
 
 
 def build_editor_payload(report: Report) -> dict[str, Any]:
-    """Return the report's version, name and tree, and the names of its chips."""
+    """Return the editor's JSON: the report's version, name, document and linked values' labels."""
     document = document_of(report)
     has_table = any(paragraph.kind == "row" for paragraph in document.draft.paragraphs)
     codes = dict.fromkeys(placed.chip.code for placed in document.draft.chips)
@@ -32,12 +32,15 @@ def build_editor_payload(report: Report) -> dict[str, Any]:
 
 
 def editor_tree(document: Document, widths: Sequence[Sequence[float]] = ()) -> Any:
-    """Return the text and its fields. They come back to be saved, so any mask can be undone."""
+    """Return the document as the editor's JSON tree, with personal data masked for the user.
+
+    `restore_hidden_people` undoes the masks when the text is saved.
+    """
     return _starred(dump_document(Document(document.draft, document.fields), widths))
 
 
 def restore_hidden_people(sent: Draft, stored: Draft) -> Draft:
-    """Return an edited text with the words again that were starred for its writer."""
+    """Return an edited draft with the words restored that its editor saw masked by asterisks."""
     if current_reader().sees_everything or "*" not in sent.text:
         return sent
     shown = load_document(editor_tree(Document(stored))).draft

@@ -72,7 +72,7 @@ MAX_ROWS_TO_RECOUNT = 5_000
 
 @dataclass(frozen=True)
 class PartChoice:
-    """`number` is what the part alone would count; None for a part of a rate."""
+    """One value of a filter on a figure; `number` is the filtered figure, or None for a rate."""
 
     value: str
     label: str
@@ -88,7 +88,7 @@ class ColumnFilter:
 
 
 def build_filters(figure: Figure, towns: QuerySet[Township], period: Period) -> list[ColumnFilter]:
-    """Return the filters, time and owner first, without columns that have only one value."""
+    """Return a figure's filters, time, places and people first, without single-valued columns."""
     if len(parts_of(figure.code)) > 1 or AGAINST in figure.code:
         return []  # each of its figures has columns of its own
     figure = require_figure(as_number(figure.code))
@@ -136,7 +136,7 @@ def _choices(
 def _time_choices(
     within: Figure, chosen: str, towns: QuerySet[Township], period: Period
 ) -> Iterator[PartChoice]:
-    """Yield the parts of the period that have rows, and the chosen one."""
+    """Yield a filter choice for each part of the period that has rows, and for the chosen one."""
     codes = {
         value: filtered_code(within.code, _filters_with_time(within, value))
         for value in Stretch.values
@@ -173,9 +173,10 @@ class MonthBar:
 
 @require_safe
 def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
-    """Show the evidence for the report's period, else the desk's; htmx gets only the drawer.
+    """Show how a figure is counted, for the report's period or else the desk's.
 
-    With `?rows` it is only the first rows, for an offer that is not taken yet.
+    htmx gets only the side panel. With `?rows` only the first counted rows are shown, for a
+    suggested value that is not in the text yet.
     """
     desk, report = _desk_and_optional_report(request)
     if report and (citation := valid_citation(code)):
@@ -290,7 +291,7 @@ def _numeric_value(counted: FigureResult) -> Number:
 def _chip_context(
     request: HttpRequest, desk: Desk, report: Report, counted: FigureResult
 ) -> dict[str, object]:
-    """Return the clicked chip, its possible filters and the figures that could replace it."""
+    """Return the context for a clicked linked value: its filters and alternative figures."""
     draft, town = draft_of_report(report), report.township
     figure = counted.figure
     placed, period = _clicked_chip(request, draft, figure.code), period_of(report)
@@ -327,7 +328,7 @@ def _binding_at(text: str, start: int, scope: ReportScope) -> NumberBinding | No
 
 
 def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> PlacedChip | None:
-    """Find the chip by text offset, or by its index while the text is being edited."""
+    """Return the linked value at offset `?start=`, or at index `?n=` while editing; else None."""
     start, nth = parse_number(request.GET.get("start", "")), parse_number(request.GET.get("n", ""))
     candidates = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
     return next((p for p in candidates if p.chip.code == code), None)
@@ -336,7 +337,10 @@ def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> PlacedChip |
 def _alternative_figures(
     binding: NumberBinding | None, code: str, remembered: Iterable[str]
 ) -> list[Figure]:
-    """Return the likeliest first; those without filters of their own take the chip's."""
+    """Return the figures that could replace the linked figure `code`, the likeliest first.
+
+    Those without filters of their own get the filters of `code`.
+    """
     offers = binding.codes if binding else ()
     filters = {part.column.field: part.value for part in filters_of(code)}
     codes = [

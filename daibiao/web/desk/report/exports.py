@@ -74,9 +74,9 @@ _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponseBase:
     """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记.
 
-    One that began as a Word file is that file, filled, unless `?layout=standard`. With
-    `?copy=commented` it has a comment at each open place. A ZIP has the papers for each subject.
-    A POST brings the clerk's answers on the doubtful names of the public copy.
+    A report that began as a Word file is exported in that file unless `?layout=standard`.
+    `?copy=commented` adds a comment at each unresolved spot. A ZIP has a copy for each deputy or
+    other subject. A POST says which possible names to mask in the public copy.
     """
     is_public = request.GET.get("copy") == "public"
     if request.method == "POST" and not is_public:
@@ -111,7 +111,7 @@ def _export_commented(request: HttpRequest, desk: Desk, report: Report) -> HttpR
 
 
 def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str) -> HttpResponse:
-    """The clerk is first shown the doubtful names, if she has not answered on all of them."""
+    """Download the public copy, with names masked; first ask about any unreviewed names."""
     draft, context = draft_of_report(report), {"desk": desk, "report": report}
     text = PublicText(draft.text, ResidentNames(report.towns))
     try:
@@ -172,7 +172,7 @@ def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> 
 
 
 def _typeset(report: Report, draft: Draft, marked: Draft, open_spans: Spans) -> Paper:
-    """Lay out the draft as `marked` with its offers, and highlight what is open in it."""
+    """Lay out `marked`, the draft with suggested values, and highlight its unresolved spans."""
     alignment = Alignment(draft.text, marked.text)
     spans = [alignment.span(*span) for span in (*open_spans, *_unsettled(report, draft))]
     shown = hide_in_draft(marked, current_reader().star)
@@ -180,12 +180,12 @@ def _typeset(report: Report, draft: Draft, marked: Draft, open_spans: Spans) -> 
 
 
 def can_export(paper: Report | Edition, ending: str) -> bool:
-    """Only a paper that began as an Excel form can be a workbook."""
+    """Return whether the report exports to this extension; xlsx only if it began as Excel."""
     return ending in TYPES and (ending != WORKBOOK or own_ending(paper) == WORKBOOK)
 
 
 def export_kinds(paper: Report | Edition) -> list[tuple[str, str]]:
-    """Return the endings that it can be exported with and their names, its own file's first."""
+    """Return (file extension, label) for each format that the report exports to, xlsx first."""
     kinds = ((ending, name) for ending, name in NAMES.items() if can_export(paper, ending))
     return sorted(kinds, key=lambda kind: kind[0] != WORKBOOK)
 
@@ -202,7 +202,7 @@ def wants_standard_layout(request: HttpRequest) -> bool:
 def own_file_response(
     request: HttpRequest, report: Report, content: bytes, name: str, edition: str = ""
 ) -> HttpResponse:
-    """Return the download of the clerk's own file. Raises NotForThisReader."""
+    """Return a download of the filled Word or Excel upload. Raises NotForThisReader."""
     require_readable(content, current_reader())
     ending = WORKBOOK if is_workbook(content) else "docx"
     if ending != WORKBOOK:
@@ -220,7 +220,7 @@ def offer_standard_layout(
 
 
 def _differing_values(report: Report) -> list[TodoItem]:
-    """Return the values of a draft that the records or their column's sum give otherwise."""
+    """Return the to-do items for values that differ from the records or from a column's sum."""
     if report.editions.filter(version=report.version).exists():
         return []
     errors = (item for item in table_of(report).todos if item.kind is TodoKind.ERROR)
@@ -232,7 +232,7 @@ def _differing_values(report: Report) -> list[TodoItem]:
 
 
 def _unsettled(report: Report, draft: Draft) -> list[tuple[int, int]]:
-    """Return the spans of the sentences in doubt, and of the cases that nobody has seen."""
+    """Return the text spans of sentences with open problems and of unconfirmed example cases."""
     facts, settled = recent_facts(ReportScope.of_report(report)), kept_of(report)
     doubted = (sentence for sentence in check_report(report, facts) if sentence.problems)
     spans = [(s.start, s.end) for s in doubted if not sentence_remark(s, settled).is_kept]

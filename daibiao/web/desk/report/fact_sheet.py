@@ -76,12 +76,13 @@ _PART = rf"^[0-9]{{1,15}}:(?:{'|'.join(StoryPart.values)})?$"
 
 
 class FactSheetForm(forms.Form):
-    """`do` is the pressed button, and says which of the other fields count.
+    """The choice of facts for a chat model to draft from, and the model's reply (`answer`).
 
-    `shown` is the digest of the request the clerk read, and `sent` the request to the service
-    whose reply the `answer` is. Without `review`, which programs do not send, the proposed changes
-    are taken at once unless a person has written in the report. `whole` says that all of the
-    request's form was sent; programs may send its parts one by one.
+    `do` is the pressed button, and says which other fields count. `shown` is the digest of the
+    request that the clerk read, and `sent` the id of the request that `answer` replies to. Without
+    `review`, which programs do not send, proposed changes are applied at once unless a person has
+    written in the report. `whole` says that the entire form was posted; programs may post its parts
+    singly.
     """
 
     do = forms.ChoiceField(
@@ -121,7 +122,7 @@ class FactSheetForm(forms.Form):
 
 @dataclass(frozen=True)
 class ListedFact:
-    """`number` is set if it is on the sheet; `text` is what would be sent."""
+    """A fact that can be sent to the chat model as `text`; `number` is None unless selected."""
 
     offer: OfferedFact
     number: int | None
@@ -142,7 +143,7 @@ def edit_sheet(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_safe
 def show_reply(request: HttpRequest, report: int, pk: int) -> HttpResponse:
-    """Show the service's reply as it comes, and then offer it to be checked."""
+    """Show the chat model's draft while it arrives, and then offer it to be checked."""
     desk, row = get_writable_report(request, report)
     sent = get_own_request(desk, pk)
     if sent.report not in {row.pk, None}:
@@ -169,7 +170,10 @@ def _save(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
 def _sheet_as_shown(
     report: Report, sent: dict[str, Any]
 ) -> tuple[CurrentFactSheet, list[OfferedFact]]:
-    """Raises Refused if the request is no longer the one that the page showed."""
+    """Return the report's fact sheet for the chat model, and the facts that it can include.
+
+    Raises Refused if the request has changed since the page showed it.
+    """
     sheet = CurrentFactSheet.of_report(report)
     offers = sheet.offers(with_others=True)
     if not sheet.is_current(offers) or identity_of(sheet.request(offers)) != sent["shown"]:
@@ -249,7 +253,10 @@ def _send(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
 
 
 def _answer(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]) -> HttpResponse:
-    """A first whole answer replaces the program's draft at once; any other is shown as changes."""
+    """Take a chat model's draft into the report, or show it as changes to review.
+
+    A complete reply replaces an unedited generated draft at once.
+    """
     by, text = desk.author, sent["answer"]
     reply = reply_to(report, sent["sent"], by)
     model, lines = reply.model_name if reply else PASTED, parse_lines(text)
@@ -283,7 +290,7 @@ def _answer(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, An
 def _is_whole(
     report: Report, lines: list[IncomingLine], comparison: DraftComparison | None
 ) -> bool:
-    """Whether an answer stands for the whole draft, and is not some of its parts written anew."""
+    """Whether the chat model's reply is a complete draft, and not only some rewritten parts."""
     if any(line.voice is LineVoice.OMISSION for line in lines):
         return False
     is_framed = {line.kind for line in lines} >= {"title", "issued_on"}
@@ -373,7 +380,7 @@ def _texts_context(
     desk: Desk,
     form: FactSheetForm,
 ) -> dict[str, Any]:
-    """Return the texts and their doubtful words; after a refusal, with the submitted ticks."""
+    """Return the context of the texts to send and their possible names, as posted if rejected."""
     book, past = sheet.book, sheet.past_report
     words = list_words(sheet, offers, items, desk.author)
     is_past_unread = past is not None and "is_ticked" not in sheet.stored.past_report
@@ -410,7 +417,7 @@ def _texts_context(
 
 
 def _label_and_page(note: RecordNote) -> tuple[str, str]:
-    """Return what names the note's item, and the page on which it is corrected."""
+    """Return a label for a note's news item, and the URL of the page that corrects it."""
     if note.book == UNSORTED_NEWS:
         query = {"year": note.year, "item": note.row}
         return "还没有登记的信息稿", reverse("news-items", query=query)

@@ -74,13 +74,15 @@ REPORT = "report-"
 
 
 class NewReportForm(forms.Form):
-    """`source` is a file or its pasted `text`, a form, a blank page, a kept file by its
-    key, or a report: report-7.
+    """The source, subject and period of a new report.
 
-    A line in `about`, or a `ready` one, describes a paper in place of the source. That may be on
-    one `subject`, a deputy or an event. A file or a template is counted for its `subject` and
-    `span`, or else for those that it names itself, and its text decides what is done with it.
-    A `pattern` is a kept file by which a model is to write, whatever the source.
+    `source` is an upload or its pasted `text`, a built-in report, a blank page, a saved template's
+    id, or an earlier report: report-7. A description in `about`, or a `ready` one, replaces the
+    source, and may concern one `subject`, a deputy or an event.
+
+    A file or template is filled for `subject` and `span`, or else for those that its text names;
+    its text also decides whether it is filled, renewed or checked. `pattern` is a saved template
+    for a chat model to imitate, whatever the source.
     """
 
     source = forms.ChoiceField(label="从哪里写起")
@@ -208,7 +210,10 @@ class NewReportForm(forms.Form):
         return cleaned
 
     def _span_named_in(self, text: str) -> ReportSpan:
-        """A paper on a later year than the desk's is no old template: it has that year."""
+        """Return the reporting period that the text names, in the desk's year or a later one.
+
+        A text about a later year than the desk's is no old template, so it keeps that year.
+        """
         town, year = self.desk.town, parse(text).reported_year(Basis.STATED) or 0
         is_later = self.desk.year < year <= year_reported_on(town.pk, timezone.localdate())
         choices = ScopeChoices.of(town, year) if is_later else self.scope_choices
@@ -250,7 +255,7 @@ class NewReportForm(forms.Form):
     def start(self, by: Author) -> ReportStart:
         """Return the parameters of the new report; a file to fill is saved as a template.
 
-        A model writes from the facts; an earlier report gives it its kind, and its `past_text`.
+        If a chat model is to write it, an earlier report supplies only its kind and `past_text`.
         """
         start = self._start(by)
         if not self.cleaned_data["by_model"]:
@@ -329,7 +334,7 @@ class NewReportForm(forms.Form):
         return read_uploaded_report(self.content)
 
     def _to_check(self, start: ReportStart) -> ReportStart:
-        """Return the start of a finished paper, whose words stay as they are. Raises Refused."""
+        """Return the parameters for checking a finished upload, unchanged. Raises Refused."""
         upload, scope = self.as_written(), self.scope_of(self.past.text)
         with snapshot():
             paper = verify_upload(upload, recent_facts(scope))
@@ -347,7 +352,7 @@ class NewReportForm(forms.Form):
         )
 
     def _described(self, start: ReportStart) -> ReportStart:
-        """A name that was typed for a blank page serves as its line."""
+        """Return the parameters of a report written from a description, or else from its name."""
         cleaned = self.cleaned_data
         line = cleaned["about"] or cleaned["name"]
         if cleaned["ready"]:

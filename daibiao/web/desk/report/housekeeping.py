@@ -39,7 +39,7 @@ def rename_paper(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_POST
 def delete_paper(request: HttpRequest, report: int) -> HttpResponse:
-    """Delete it or, with `restore`, bring it back."""
+    """Mark a report as deleted or, with `restore`, bring it back."""
     desk, is_deleted = get_reporting_desk(request), _is_deletion(request)
     must_write(desk)
     row = get_object_or_404(Report.with_deleted, pk=report, township=desk.town)

@@ -96,7 +96,7 @@ def _initial(report: Report) -> dict[str, str]:
 
 
 class PictureKindForm(forms.Form):
-    """The page's two forms share an address; only that of a photo has a caption, `words`."""
+    """Tells a posted photo form from a chart form: only the former has a caption, `words`."""
 
     words = PresenceField()
 
@@ -115,13 +115,13 @@ class ChartForm(PlacementForm):
     chart = forms.ChoiceField(label="哪一张", choices=[(c.slug, c.name) for c in CHARTS])
 
     def insert(self, report: Report, by: Author) -> None:
-        """Raises Refused."""
+        """Insert the chosen chart at the end of the chosen section. Raises Refused."""
         version, slug, after = (self.cleaned_data[name] for name in ("version", "chart", "after"))
         add_chart(report=report, version=version, slug=slug, after=after, by=by)
 
 
 class ReportPhotoForm(PlacementForm):
-    """`instead` is the key of a picture to replace."""
+    """A photo to insert into a report; `instead` is the key of a picture that it replaces."""
 
     photo = forms.FileField(label="照片", error_messages={"required": CHOOSE_A_PHOTO})
     words = forms.CharField(label="照片下面的说明", max_length=MAX_CAPTION_LENGTH, required=False)
@@ -134,7 +134,7 @@ class ReportPhotoForm(PlacementForm):
         return bytes(file.read())
 
     def insert(self, report: Report, by: Author) -> None:
-        """Raises FileRejected, Refused."""
+        """Insert the photo and its caption into the report. Raises FileRejected, Refused."""
         cleaned = self.cleaned_data
         photo = UploadedPhoto(
             content=cleaned["photo"],
@@ -197,7 +197,7 @@ def _must_write(desk: Desk, report: Report) -> None:
 
 @require_safe
 def serve_picture(request: HttpRequest, report: int, key: str) -> HttpResponse:
-    """Raises NotLoggedIn, PermissionDenied, Http404."""
+    """Serve one of a report's pictures. Raises NotLoggedIn, PermissionDenied, Http404."""
     _, row = get_desk_and_report(request, report)
     file = picture_files(row).get(key)
     if file is None:

@@ -21,11 +21,12 @@ MAX_KEYS_CHARS = 500_000
 
 
 class LinkingForm(forms.Form):
-    """`keys` are the questions that were copied, so a later edit cannot misplace a link.
+    """A request that a chat model match a report's values to records, and the model's reply.
 
-    `shown` is the digest of the request that was read. Of the records that were `listed`, those in
-    `fact` are ticked.
-    `choose` is the button that words the request anew; "all" also chooses the `proposed` cases.
+    `keys` are the questions as they were copied, so a later edit cannot misplace a link. `shown` is
+    the digest of the request that the clerk read. Of the records that were `listed`, those in
+    `fact` are selected. `choose` is the button that rebuilds the request; "all" also selects the
+    `proposed` example cases.
     """
 
     send = PresenceField()
@@ -89,7 +90,7 @@ def linking_context(
 
 
 def report_outcome(request: HttpRequest, lines: list[str]) -> None:
-    """Show what an answer did, and warn of what was not used."""
+    """Show the first line, what the chat model's reply changed, and the others as warnings."""
     messages.success(request, lines[0])
     for line in lines[1:]:
         messages.warning(request, line)

@@ -55,9 +55,9 @@ _NEEDS_WHOLE = frozenset({"livelihood.completed", "opinions.concluded"})
 
 
 class StatementsForm(forms.Form):
-    """One field for each fact that can be stated, named by its code.
+    """Totals and events that the clerk states by hand for a report, each named by its code.
 
-    `needed` and `optional` are (heading, fields): the subjects without records, and the others.
+    `needed` and `optional` are (heading, fields): the topics without records, and the others.
     """
 
     def __init__(self, data: Any, facts: ReportFacts) -> None:
@@ -146,7 +146,7 @@ class StatementsForm(forms.Form):
 
 
 def _scope(request: HttpRequest) -> tuple[Desk, Report | None, ReportScope]:
-    """With `?report=` the statements are of that report's year or half-year."""
+    """Return the desk, the `?report=` or None, and the year or half-year to state facts for."""
     if "report" not in request.GET:
         desk = get_reporting_desk(request)
         own = ReportScope(desk.town, desk.period)
@@ -193,9 +193,10 @@ def edit_material(request: HttpRequest) -> HttpResponse:
 
 
 def _planned_subjects(report: Report | None) -> list[str]:
-    """Return the subjects of a paper that was written with highlights and directions.
+    """Return the keys of the topics in a generated speech or briefing, to preselect them.
 
-    What a person or a model wrote does not show which were chosen, so the stored answers hold.
+    Empty for a text by a person or a chat model, which does not show them; the stored choices then
+    apply.
     """
     if report is None or not is_by_program(report):
         return []
@@ -206,7 +207,7 @@ def _planned_subjects(report: Report | None) -> list[str]:
 def _ask_beside_paper(
     request: HttpRequest, desk: Desk, report: Report, facts: ReportFacts
 ) -> HttpResponse:
-    """Ask what a paper on one record lacks: the story of its event, or the deputy's own words."""
+    """Ask what a report on one record lacks: an event's details, or a deputy's own words."""
     context: dict[str, Any] = {"desk": desk, "report": report, "title": "补充内容"}
     if report.book != DEPUTY:
         entry = get_row(desk, report.book, report.row or 0)

@@ -40,7 +40,7 @@ class OutlineLink:
 
 @dataclass(frozen=True)
 class SentenceEvidence:
-    """`figures` are each a code, a name, and a number with its measure word."""
+    """A sentence with the figures that support it, each as (code, name, number with unit)."""
 
     paragraph: int
     quote: str
@@ -79,7 +79,7 @@ def _headings(draft: Draft) -> Iterator[OutlineLink]:
 def group_by_evidence(
     draft: Draft, context: ReportContext
 ) -> dict[SentenceGround, list[SentenceEvidence]]:
-    """Group the sentences that have figures on their subject by their evidence."""
+    """Group the draft's sentences by how well the counted figures support them."""
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or was checked, needs no search for figures behind it.
     backed = [

@@ -38,7 +38,7 @@ FIRST_ROWS = 150
 
 @require_safe
 def show_page(request: HttpRequest, report: int) -> HttpResponse:
-    """Show the text at once. The page then fetches its pane, which brings what is left to do."""
+    """Show a report's editor page; its side pane of to-do items is fetched afterwards."""
     desk, row = get_desk_and_report(request, report)
     return render_page(request, desk, row, {})
 
@@ -85,9 +85,9 @@ def render_page(
 def render_part(
     request: HttpRequest, part: str, context: dict[str, Any], status: int | None = None
 ) -> HttpResponse:
-    """Render a dialog or a panel: alone for the page's script, and else open on the whole page.
+    """Render a report's dialog or panel: alone for htmx, otherwise within the whole page.
 
-    `context` has the `desk` and the `report`. Without a `status`, one with a `why` is a refusal.
+    `context` has the `desk` and the `report`. Without a `status`, a `why` in it gives 422.
     """
     if status is None:
         status = HTTPStatus.UNPROCESSABLE_ENTITY if context.get("why") else HTTPStatus.OK
@@ -98,7 +98,7 @@ def render_part(
 
 
 def _account_context(desk: Desk, report: Report) -> dict[str, Any]:
-    """Return what `account_notes.html` takes for a news piece; nothing for another reader."""
+    """Return the `account_notes.html` context for a news report; empty if it is not permitted."""
     note = account_of(report)
     if note is None or not (desk.may_write and desk.may_see(PersonalData.WORKBOOK)):
         return {}

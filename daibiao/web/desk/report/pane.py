@@ -59,7 +59,7 @@ GROUP_NAMES = {
 
 @dataclass(frozen=True)
 class TodoLine:
-    """A line that leads to the `item`. Its `action` settles all the items that it stands for."""
+    """A line of the side pane that links to a to-do `item`; `action` resolves its whole group."""
 
     item: TodoItem
     words: str
@@ -77,7 +77,7 @@ def show_pane(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_POST
 def follow_draft(request: HttpRequest, report: int) -> HttpResponse:
-    """Store the draft by today's records. The page's script asks so while nothing is typed."""
+    """Update and save the draft from the current records; the editor calls this when idle."""
     _, row = get_writable_report(request, report)
     follow_records(Report.objects.get(pk=row.pk))  # the row may be masked for this reader
     return HttpResponse(status=HTTPStatus.NO_CONTENT)
@@ -85,7 +85,7 @@ def follow_draft(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_safe
 def show_count(request: HttpRequest, report: int) -> HttpResponse:
-    """Say in the list of papers how much is left to do in one."""
+    """Render a report's number of to-do items, for the list of reports."""
     desk, row = get_desk_and_report(request, report, with_records=True)
     context = {"report": row, "todos": visible_todos(desk, row)}
     return render(request, "desk/report/todo_count.html", context)
@@ -105,7 +105,7 @@ def show_caveats(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_safe
 def show_formula_results(request: HttpRequest, report: int) -> JsonResponse:
-    """Give the editor what the formulas of its Excel form come to, which takes a whole export."""
+    """Return as JSON the results of the formulas in a report's Excel form; this is slow."""
     _, row = get_writable_report(request, report)
     # A formula may repeat a cell that is masked for this reader.
     cells = formula_cells(row, draft_of_report(row)) if current_reader().sees_everything else []
@@ -113,13 +113,13 @@ def show_formula_results(request: HttpRequest, report: int) -> JsonResponse:
 
 
 def visible_todos(desk: Desk, report: Report) -> list[TodoItem]:
-    """The remarks on a draft are only for those who write it."""
+    """Return a report's to-do items, without reviewers' comments unless the user is a writer."""
     may_write = report.is_written_by(desk.author)
     return [one for one in todos_of(report) if may_write or one.kind is not TodoKind.COMMENT]
 
 
 def list_lines(todos: Sequence[TodoItem], draft: Draft) -> list[TodoLine]:
-    """Return a line for each item, with its words and what is wrong with them."""
+    """Return a display line for each to-do item: the quoted words and what is wrong with them."""
     text = current_reader().star(draft.text)  # first, since half a name is not recognised
     return [TodoLine(item, _describe(item, draft, text)) for item in todos]
 
@@ -167,7 +167,7 @@ def _describe(item: TodoItem, draft: Draft, text: str) -> str:
 
 
 def _summary(lines: Sequence[TodoLine], *, may_write: bool) -> Iterator[TodoLine]:
-    """Yield the first few errors, and one line for each other kind."""
+    """Yield the pane's summary: a counted line per kind of to-do, but a few errors singly."""
     for kind, name in GROUP_NAMES.items():
         own = [line for line in lines if line.item.kind is kind]
         if kind is TodoKind.ERROR and len(own) <= MAX_ERRORS_NAMED:
@@ -178,7 +178,10 @@ def _summary(lines: Sequence[TodoLine], *, may_write: bool) -> Iterator[TodoLine
 
 
 def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None:
-    """No such press fills blanks, or confirms a case or a sentence that is in doubt."""
+    """Return a button that resolves the safe to-do items of one kind at once, or None.
+
+    It never fills blanks, or confirms an example case or a doubtful sentence.
+    """
     if kind is TodoKind.PROPOSAL:
         return CardAction("全部采用", "steer", {"decision": "accept_all"})
     if kind is TodoKind.SPELLING:
@@ -201,7 +204,7 @@ def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None
 def _marks(
     report: Report, todos: Sequence[TodoItem], table: StoredTable | None
 ) -> Iterator[dict[str, Any]]:
-    """Yield the open places in their order; with a `table`, also the others that can be pressed."""
+    """Yield the spans to highlight: to-do items in order, then with a `table` hints and values."""
     for item in todos:
         offer = item.row.likely_offer if table and item.row else None
         yield _mark_of(item, item.kind) | {
@@ -227,7 +230,10 @@ def _mark_of(item: TodoItem, kind: str) -> dict[str, Any]:
 
 
 def _own_paper(report: Report, draft: Draft) -> dict[str, Any] | None:
-    """Return the built-in paper to write instead of one that is mostly borrowed."""
+    """Return the built-in report to suggest if this one is mostly another office's text.
+
+    The keys are "percent" (borrowed), "form" and "template". None if there is nothing to suggest.
+    """
     source, town = PaperSource.load(report.source), report.township
     if not source.is_borrowed or town is None or report.form or report.book:
         return None

@@ -62,7 +62,7 @@ Write = Callable[[dict[str, Any]], None]
 
 @dataclass(frozen=True)
 class ScopeChoices:
-    """The subjects and the spans that a town's paper of one year may be counted for."""
+    """The subjects, such as deputies, and the periods that a town's report can be counted for."""
 
     town: Township
     subjects: dict[str, PaperSubject]
@@ -76,7 +76,7 @@ class ScopeChoices:
 
     @classmethod
     def of_report(cls, town: Township, report: Report) -> tuple[ScopeChoices, str]:
-        """Return them with the key of the report's own span, which may have been cut short."""
+        """Return the choices with the report's own period among them, and that period's key."""
         choices, own = cls.of(town, report.year), custom_span(report.first, report.last)
         same = next((one for one in choices.spans.values() if one.period == own.period), own)
         return cls(town, choices.subjects, {same.key: same} | choices.spans), same.key
@@ -117,10 +117,10 @@ class TermStartForm(VersionForm):
 
 
 class StatedYearsForm(VersionForm):
-    """A box for each year that one of the paper's totals lacks, or takes as stated.
+    """Inputs for the yearly totals that a multi-year report lacks or has as typed by hand.
 
-    The button `complete` has a year of which the term has a few weeks. It says for all figures that
-    nothing else happened then, or takes that back.
+    The button `complete` names a year that the term of office covers for only a few weeks. It says
+    for all figures that nothing else happened then, or takes that back.
     """
 
     complete = hidden_number(required=False)
@@ -157,7 +157,10 @@ class StatedYearsForm(VersionForm):
 
     @property
     def stated(self) -> dict[tuple[str, Period], Decimal | None]:
-        """What was sent. A box that the page did not have yet takes nothing back."""
+        """The posted totals by (figure code, period); None clears a total.
+
+        An input that the page did not have is left out, so that it clears nothing.
+        """
         sent = (name for name in self._asked if name in self.data)
         stated = {self._asked[name]: self.cleaned_data[name] for name in sent}
         for days, is_complete in self.short_parts.items():
@@ -172,7 +175,7 @@ def needs_quarter(report: Report) -> bool:
 
 
 def lacks_scope(report: Report) -> bool:
-    """Whether a paper lacks its quarter, or the years that it tells or the totals of some."""
+    """Whether the clerk must still give a report's quarter, its years, or some years' totals."""
     scope = ReportScope.of_report(report)
     if needs_quarter(report):
         return True
@@ -232,7 +235,7 @@ def change_scope(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_POST
 def date_term(request: HttpRequest, report: int) -> HttpResponse:
-    """Record the term's first day, and count the paper for that term."""
+    """Record the first day of a term of office, and count the report over that term."""
     desk, row = get_writable_report(request, report)
     form, level = TermStartForm(request.POST), usual_level(desk.town)
 
@@ -265,7 +268,7 @@ def state_missing_years(request: HttpRequest, report: int) -> HttpResponse:
 def _write(
     request: HttpRequest, desk: Desk, report: Report, form: forms.Form, write: Write
 ) -> HttpResponse:
-    """Return to the paper, or to the dialog if it still asks something or refuses the form."""
+    """Save the form and redirect to the report; show the dialog if invalid or more is needed."""
     if write_if_valid(form, write):
         asks_more = not isinstance(form, StatedYearsForm) and lacks_scope(report)
         return redirect("report-scope" if asks_more else "report-page", report.pk)

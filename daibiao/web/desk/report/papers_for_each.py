@@ -44,7 +44,7 @@ Copies = Sequence[tuple[str, Draft]]  # each with the name of its file
 
 
 class EachForm(forms.Form):
-    """Without a `kind`, the paper stands for itself alone again."""
+    """The `kind` of subject, such as deputy, to fill one copy each for; empty for no copies."""
 
     kind = forms.TypedChoiceField(
         choices=[(kind, kind.label) for kind in KINDS_WITH_RECORD],
@@ -56,7 +56,7 @@ class EachForm(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def choose_each(request: HttpRequest, report: int) -> HttpResponse:
-    """Ask for whom the papers are, or list them; with `?row=` show that subject's."""
+    """Choose for whom a report is filled once each, and list the copies; `?row=` shows one."""
     desk, row = get_writable_report(request, report, with_records=True)
     form = EachForm(posted_data(request))
     if form.is_valid():
@@ -91,7 +91,7 @@ def _listed(report: Report, by: Author, shown_row: int) -> dict[str, Any]:
 
 
 def named_copies(papers: Sequence[PaperForOne]) -> Copies:
-    """Number the papers; the name of one with open blanks says so."""
+    """Return (numbered file name, draft) for each copy; the name counts any unfilled blanks."""
     copies = []
     for number, paper in enumerate(papers, 1):
         unfinished = f"（空{len(paper.open)}处）" if paper.open else ""
@@ -120,7 +120,7 @@ def archive_response(paper: Report | Edition, copies: Copies, by: Author) -> Htt
 
 
 def _word_file(paper: Report | Edition, package: bytes | None, draft: Draft) -> bytes:
-    """Return the copy in the paper's own file if that can carry it, or else laid out anew."""
+    """Return one copy's file: the uploaded file filled in if possible, else a standard docx."""
     report = paper.report if isinstance(paper, Edition) else paper
     hide_list_cells(report, draft)
     with suppress(Refused):

@@ -28,7 +28,7 @@ _TYPED = {FOR_ONE: "自己填，只用于这一份", FOR_ALL: "自己填，各�
 
 @dataclass(frozen=True)
 class ShownScope:
-    """The scope of the paragraph at `index`: its `subject` and `months`, each with its name."""
+    """Whose records and which months the paragraph at `index` counts, with the other choices."""
 
     index: int
     subject: str
@@ -41,7 +41,7 @@ class ShownScope:
 
 @dataclass(frozen=True)
 class LinkSelect:
-    """Chooses what the blanks at `spans` are filled with."""
+    """A select box that chooses the figure or record field for the blanks at `spans`."""
 
     label: str
     spans: Sequence[str]
@@ -68,7 +68,7 @@ class ParagraphScopes:
         self._table, self._paper = table, table.reader.period.book.facts.scope
 
     def shown(self, row: ValueRow) -> ShownScope | None:
-        """Return the scope at a number in prose; None where there is none to choose."""
+        """Return the subject and months that a number's paragraph counts; None if not choosable."""
         is_in_table = self._table.reader.draft.paragraphs[row.paragraph].kind in ROWS
         if is_in_table or not (self._subjects and row.place and row.place.mention.amount):
             return None
@@ -85,7 +85,7 @@ class ParagraphScopes:
         )
 
     def chosen(self, subject: str, months: str) -> ParagraphScope:
-        """Return the scope that the page sent. Raises Refused."""
+        """Return the paragraph scope for the posted subject and months. Raises Refused."""
         if subject not in self._subjects or months not in self._parts:
             raise Refused("请重新选这一段写谁和统计期间。")
         return ParagraphScope(Subject.parse(subject), months)
@@ -107,7 +107,7 @@ class ParagraphScopes:
 
 
 def _table_around(kinds: Sequence[str], index: int) -> range:
-    """Return the paragraphs of the table that has this one; none for prose."""
+    """Return the paragraph indexes of the table that contains `index`; empty outside a table."""
     if kinds[index] != "row":
         return range(0)
     first, last = index, index
@@ -121,7 +121,10 @@ def _table_around(kinds: Sequence[str], index: int) -> range:
 def _link_selects(
     table: StoredTable, row: ValueRow, paragraphs: range, by: Author
 ) -> Iterator[LinkSelect]:
-    """Yield the choice for a cell's column or row, or for one blank of a paper on a subject."""
+    """Yield select boxes for what fills a blank: its table column or row, or the blank alone.
+
+    A single blank gets one only if the record of its deputy or other subject has fields to offer.
+    """
     facts = table.reader.period.book.facts
     if not (paragraphs or facts.scope.subject):
         return
@@ -141,7 +144,7 @@ def _link_selects(
 def _line_selects(
     table: StoredTable, linker: BlankLinker, blank: TemplateBlank, paragraphs: range
 ) -> Iterator[LinkSelect]:
-    """A column or a row can be linked as a whole if each of its cells is somebody else's."""
+    """Yield a select box for a blank's whole column or row, if each cell has another subject."""
     draft = table.review.draft
 
     def position(one: TemplateBlank) -> tuple[int, int]:

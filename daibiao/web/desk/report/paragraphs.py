@@ -59,7 +59,7 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
 
 
 def gaps_context(report: Report, review: DraftReview) -> dict[str, Any]:
-    """Return what `gaps.html` shows: the subjects and the facts that the paper lacks."""
+    """Return the context of `gaps.html`: the topics and the facts that the report lacks."""
     facts = recent_facts(ReportScope.of_report(report))
     draft, scope = review.draft, facts.scope
     # Any other report lacks nearly every subject; writing them all waits until the clerk asks.
@@ -101,7 +101,7 @@ def gaps_context(report: Report, review: DraftReview) -> dict[str, Any]:
 
 
 def _invitation(report: Report, draft: Draft, facts: ReportFacts) -> str:
-    """Say what the paper lacks that only a person can tell; nothing if it takes no answers."""
+    """Return a prompt for the details that only a person can add to the report, or ""."""
     scope = facts.scope
     if scope.register_slug == DEPUTY:
         answers = [code for code in facts.stated if not code.startswith(scope.choice_code)]
@@ -143,9 +143,9 @@ def _unused(report: Report, draft: Draft, facts: ReportFacts) -> list[tuple[str,
 
 @require_safe
 def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
-    """The choices for one paragraph, and the facts of its `sentence`.
+    """Show the editing options for one paragraph, and the facts behind its `?sentence=`.
 
-    With `?unused`, the paragraphs that could be added.
+    With `?unused`, show the paragraphs that could be added.
     """
     desk, row = get_desk_and_report(request, report)
     draft = draft_of_report(row)

@@ -58,9 +58,10 @@ CHARS_BEFORE, CHARS_AFTER = 18, 12
 
 @require_safe
 def show_place(request: HttpRequest, report: int) -> HttpResponse:
-    """Render the card of the place whose key is `at`, and for a value what its paragraph counts.
+    """Render the popup card for the blank, value or to-do item whose key is `?at=`.
 
-    With `words`, render only the answers to what was typed into the card's box.
+    A value's card also shows what its paragraph counts. With `?words=`, render only the recorded
+    values that match those words.
     """
     desk, row = get_writable_report(request, report)
     key, table = request.GET.get("at", ""), table_of(row)
@@ -84,7 +85,7 @@ def show_place(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
-    """Return the card of the one blank that stands for a list's column, or for all its rows."""
+    """Return the card of a blank that stands for a list's column or all its rows, or None."""
     is_open = value.state is ValueState.OPEN
     shown, column = open_place_at(report, value.start, desk.author) if is_open else (None, None)
     if shown is None:
@@ -115,7 +116,7 @@ class CardBuilder:
         self.facts = table.reader.period.book.facts
 
     def of_value(self, row: ValueRow, item: TodoItem | None) -> PlaceCard:
-        """Return the card of a blank or a value, whether or not it has an `item` to do."""
+        """Return the popup card of a blank or a value; `item` is its to-do item, if any."""
         lines = [*self._known_of(row), row.why, row.earlier and f"原稿是{row.earlier}"]
         card = PlaceCard(
             self._name_of(row),
@@ -159,7 +160,10 @@ class CardBuilder:
         return _with_reason(replace(card, actions=actions), item)
 
     def _name_of(self, row: ValueRow) -> str:
-        """The words beside it are cut from the masked text, since half a name is not recognised."""
+        """Return a card's name: the value's state and the words around it.
+
+        The text is masked before it is cut, since half a name would not be recognised.
+        """
         text = current_reader().star(self.draft.text)
         before = text[max(0, row.start - CHARS_BEFORE) : row.start].rpartition("\n")[2]
         after = text[row.end : row.end + CHARS_AFTER].partition("\n")[0]
@@ -184,7 +188,7 @@ class CardBuilder:
             yield f"{how}{who}：{recorded}" if recorded else "与正文或统计期间一致"
 
     def _told_in_news(self, row: ValueRow) -> Iterator[str]:
-        """Yield the sentences that may answer a form's cell, for whoever may read the originals."""
+        """Yield news sentences that may fill a form's cell, if the user may read the originals."""
         if row.likely_offer or not self.desk.may_see(PersonalData.WORKBOOK):
             return
         for blank, cell in self.table.template.cells.items():
@@ -195,7 +199,7 @@ class CardBuilder:
                 )
 
     def _columns(self, row: ValueRow) -> Iterator[CardAction]:
-        """In a paper on a subject, offer what its record has for the blank."""
+        """Yield a button for each field of the report's subject that could fill the blank."""
         if self.facts.scope.subject is None or row.suggestion or row.offers:
             return
         linker = BlankLinker(self.table.template, SubjectColumns(self.facts, self.desk.author))
@@ -207,7 +211,7 @@ class CardBuilder:
             yield CardAction(value, "link", fields, f"登记的{label}", is_highlighted=True)
 
     def _offers(self, row: ValueRow) -> Iterator[CardAction]:
-        """A place that somebody has linked gets the offers back that it had at first."""
+        """Yield a button for each suggested value; once linked, the original suggestions."""
         if row.suggestion:
             yield CardAction(row.suggestion, "choose", _choice(row, SUGGESTED), is_highlighted=True)
         likely = None if row.suggestion or row.state is not ValueState.OPEN else row.likely_offer
@@ -238,7 +242,7 @@ class CardBuilder:
         )
 
     def _so_far(self, row: ValueRow) -> Iterator[CardAction]:
-        """Offer the likeliest total if it is only a lower bound, and the way to what it lacks."""
+        """Yield buttons for a likely but incomplete total: use it, or finish the import."""
         if row.place is None or row.likely_offer or row.suggestion:
             return
         is_meant = self.table.reader.figure_at(row.place).is_likely
@@ -249,7 +253,7 @@ class CardBuilder:
             yield from waiting_rows_link(total)
 
     def _unlinking(self, row: ValueRow) -> Iterator[CardAction]:
-        """Offer to take the clerk's own choice back, or to say that no record has the number."""
+        """Yield buttons to undo the clerk's link for a value, or to say that no record has it."""
         if row.place is None or row.value is None or not row.can_be_linked:
             return
         fields: Fields = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
@@ -259,7 +263,7 @@ class CardBuilder:
             yield CardAction("台账里没有这个数", "sources", {**fields, "link": "none"})
 
     def _detail_of(self, row: ValueRow) -> str:
-        """Return the address of its chip's evidence, or of the rows that it was compared with."""
+        """Return the URL of a value's evidence, or of the rows it was compared with, or ""."""
         for placed in self.draft.chips:
             if row.start < placed.end and placed.start < row.end:
                 query = {"report": self.report.pk, "start": placed.start}
@@ -277,7 +281,7 @@ class CardBuilder:
         return reverse("report-paragraph", args=[self.report.pk], query=query)
 
     def of_item(self, item: TodoItem) -> PlaceCard:
-        """Return the card of anything to do but a blank or a value."""
+        """Return the popup card of a to-do item that is neither a blank nor a value."""
         card = PlaceCard(item.message, [item.message])
         if item.chip:
             return self._of_changed_chip(card, item)
@@ -352,7 +356,7 @@ class CardBuilder:
         return replace(card, lines=lines, actions=actions)
 
     def _usual_shortcomings(self, index: int) -> Iterator[CardAction]:
-        """Offered for a proposed paragraph with a gap, and for that gap."""
+        """Yield a link to the common shortcomings, for a proposed paragraph with a blank."""
         has_gap = "＿＿" in self.draft.paragraphs[index].text
         if has_gap and index in self.table.review.proposals and not self.report.book:
             query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
@@ -372,7 +376,7 @@ class CardBuilder:
         return replace(card, lines=[f"批注：{item.message}"], actions=actions, minor=minor)
 
     def _of_marked(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
-        """Last year's heading, row of a table or picture."""
+        """Return the keep-or-delete card for a heading, table row or picture from last year."""
         fields, paragraph = (
             {"identity": item.remarks[0].identity},
             self.draft.paragraphs[item.paragraph],
@@ -388,7 +392,7 @@ class CardBuilder:
         return replace(card, actions=actions)
 
     def _of_paragraph(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
-        """Last year's paragraph, with this year's words for it."""
+        """Return the card for a paragraph from last year: replace it, keep it or cut it."""
         outdated = [*outdated_paragraphs(self.draft, self.facts)]
         old = next((one for one in outdated if one.index == item.paragraph), None)
         lines = [*card.lines]
@@ -425,7 +429,7 @@ def _decision(label: str, decision: str, item: TodoItem) -> CardAction:
 
 
 def _with_reason(card: PlaceCard, item: TodoItem) -> PlaceCard:
-    """An error stays only for a reason, which is stored with the edition."""
+    """Return an error's card with a box for the reason to keep it, stored with the edition."""
     entry = CardAction(
         "保留原文", "keep", {"identity": item.remarks[0].identity}, "不改的，写明理由"
     )

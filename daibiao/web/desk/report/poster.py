@@ -38,7 +38,7 @@ def serve_poster_preview(request: HttpRequest) -> HttpResponseBase:
 
 @require_safe
 def download_poster(request: HttpRequest, size: str) -> HttpResponseBase:
-    """Print-ready; `size` is a3, a2 or a1."""
+    """Download the town's yearly poster as a print-ready PDF; `size` is a3, a2 or a1."""
     desk = get_reporting_desk(request)
     if size not in POSTER_SIZES:
         raise Http404

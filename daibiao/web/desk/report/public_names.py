@@ -13,13 +13,13 @@ from daibiao.web.form_input import ListField, describe_errors
 
 
 class PublicNamesForm(forms.Form):
-    """The ticks of `desk/report/public_names.html`."""
+    """The possible names listed before a report goes public (`word`), and those to mask."""
 
     word = ListField(forms.CharField(max_length=400), label="像姓名的词", required=False)
     masked = ListField(forms.CharField(max_length=400), label="遮去的词语", required=False)
 
     def store(self, desk: Desk, report: Report, text: PublicText) -> None:
-        """Raises Refused, NotAllowed."""
+        """Save which of the listed words are names to mask. Raises Refused, NotAllowed."""
         if not self.is_valid():
             raise Refused(describe_errors(self))
         listed, masked = self.cleaned_data["word"], self.cleaned_data["masked"]
@@ -28,6 +28,6 @@ class PublicNamesForm(forms.Form):
 
 
 def words_to_clear(desk: Desk, report: Report, text: PublicText) -> list[DoubtfulWord]:
-    """Only a town's clerk answers; for everybody else the words stay masked."""
+    """Return the possible names for the town's clerk to review; for others they stay masked."""
     is_clerk = report.township_id is not None and may_see_all(desk.author, report.township_id)
     return text.words if is_clerk and is_tagger_available() else []

@@ -49,7 +49,7 @@ def _ticks(label: str, choices: dict[str, str]) -> forms.MultipleChoiceField:
 
 
 class StatedFactsForm(forms.Form):
-    """Each field is named by the code of its stated fact. `groups` are (heading, fields)."""
+    """Facts stated for a report, each field named by its code; `groups` are (heading, fields)."""
 
     def __init__(self, data: Any, facts: ReportFacts) -> None:
         super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
@@ -85,9 +85,10 @@ class DeputyAnswersForm(StatedFactsForm):
 
 
 class YearQuestionsForm(StatedFactsForm):
-    """Highlights and directions are ticked as proposed until the clerk has chosen.
+    """The yearly questions for a report: goals, practices, highlights, shortcomings, plans.
 
-    Beside a speech or briefing they are ticked as it has them: `present` are its subjects.
+    The proposed highlights and next year's directions are preselected until the clerk has chosen.
+    `present` are the topics of an open speech or briefing, which are preselected instead.
     """
 
     def __init__(self, data: Any, facts: ReportFacts, present: Sequence[str] = ()) -> None:

@@ -31,7 +31,7 @@ class RemarkForm(forms.Form):
 
 
 class ApprovalForm(VersionForm):
-    """`step` is the pressed button, and `words` are a remark on the whole."""
+    """A step in a report's approval (the button `step`), with an optional remark in `words`."""
 
     step = forms.TypedChoiceField(
         choices=[one for one in ApprovalStep.choices if one[0] != ApprovalStep.REMARKED],
@@ -42,7 +42,10 @@ class ApprovalForm(VersionForm):
 
 
 def add_remark(form: RemarkForm, report: Report, by: Author) -> str:
-    """The clerk may have added or deleted paragraphs while the text was being read."""
+    """Add a reviewer's remark to a paragraph, and return the success message.
+
+    The paragraph is found by its fingerprint, as the clerk may have moved it meanwhile.
+    """
     marks, cleaned = fingerprints_of(draft_of_report(report)), form.cleaned_data
     same = [index for index, mark in enumerate(marks) if mark == cleaned["mark"]]
     read = min(cleaned["index"], len(marks) - 1)
@@ -91,7 +94,7 @@ def _take_step(request: HttpRequest, report: Report, form: ApprovalForm, by: Aut
 
 
 def _say_who_reads(request: HttpRequest, report: Report) -> None:
-    """Name the readers, or the step without which nobody can read the draft."""
+    """Tell the clerk who can now review the draft, or which setting keeps them from it."""
     readers = "、".join(approval.readers_of(report))
     if not readers:
         messages.warning(

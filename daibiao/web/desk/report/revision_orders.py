@@ -39,7 +39,7 @@ MAX_QUOTE_CHARS = 16
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def order_revision(request: HttpRequest, report: int) -> HttpResponse:
-    """The first POST shows what would be sent; only one that names that text sends it."""
+    """Ask a chat model to revise a report: one POST previews the request, a second sends it."""
     desk, row = get_writable_report(request, report)
     form, outgoing = OrderForm(posted_data(request)), ""
     if form.is_valid():
@@ -86,7 +86,7 @@ def _send(request: HttpRequest, desk: Desk, report: Report, shown: str) -> HttpR
 
 @require_safe
 def show_reply(request: HttpRequest, report: int, pk: int) -> HttpResponse:
-    """Show the reply as it comes, and then as changes."""
+    """Show the chat model's revision while it arrives, and then as changes to the report."""
     desk, row = get_writable_report(request, report)
     sent = get_own_request(desk, pk)
     if sent.report not in {row.pk, None}:
@@ -128,7 +128,7 @@ def _page(
 
 
 def _remarks(report: Report, draft: Draft, index: int) -> str:
-    """Word the open remarks as an instruction: those on one paragraph, or all if `index` is -1."""
+    """Return the open remarks on paragraph `index` (-1: all) as an instruction for a chat model."""
     lines = []
     for note in open_remarks(report):
         if note.paragraph == index or (index < 0 and note.paragraph == WHOLE_PAPER):

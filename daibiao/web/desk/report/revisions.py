@@ -50,7 +50,7 @@ from daibiao.web.form_input import posted_data
 
 @dataclass(frozen=True)
 class ShownRevision:
-    """`heading` is that of its part, and `doubted` are its sentences that are not proved."""
+    """A changed paragraph to review, with its section's `heading` and unverified sentences."""
 
     revision: RevisedParagraph
     heading: str
@@ -58,7 +58,7 @@ class ShownRevision:
 
     @property
     def words(self) -> Any:
-        """The old and the new text, each in stretches that the other has or lacks."""
+        """The old and the new text, each split into shared and differing runs of words."""
         old = self.revision.old
         return compared_words(old.text if old else "", self.revision.change.text)
 
@@ -96,7 +96,7 @@ def show_changes(
 
 
 def reply_to(report: Report, key: int | None, by: Author) -> ModelRequest | None:
-    """Return the author's finished request with that key, if it is about this report."""
+    """Return the user's finished chat model request with this id, if it is for this report."""
     sent = own_request(by, key) if key else None
     is_usable = sent and sent.state == State.DONE and sent.report in {report.pk, None}
     return sent if is_usable else None
@@ -160,7 +160,7 @@ def _preview(report: Report, comparison: DraftComparison) -> dict[str, Any]:
 
 
 def _answered_remarks(report: Report, comparison: DraftComparison) -> list[MarginNote]:
-    """Return the open remarks that the model was told of, and whose paragraph it has changed."""
+    """Return the open remarks that were sent to the chat model and whose paragraph it changed."""
     order = last_order(report)
     changed = {
         one.index for one in comparison.changes if one.model and one.is_ticked and not one.is_new
@@ -184,7 +184,7 @@ def accept_revision(form: RevisionForm, report: Report, by: Author) -> str:
 
 
 def finish_request(report: Report, sent: ModelRequest | None, by: Author) -> None:
-    """Settle the request whose reply was taken in. The service reads its own draft once more."""
+    """Close a chat model request whose reply was accepted; after a draft, start its recheck."""
     if sent is None:
         return
     settle_request(sent)

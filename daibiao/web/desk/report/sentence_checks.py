@@ -28,9 +28,10 @@ UNCOMPARED = "uncompared"  # a style of words, beside the levels of problems
 
 @dataclass(frozen=True)
 class ShownFact:
-    """`url` leads to its record, or to the rows of its figure.
+    """A fact that supports a sentence; `url` leads to its record, or to its figure's rows.
 
-    `said` are the words of the paper that rest on it. One that nobody cited `is_found`.
+    `said` is the report's text that it supports. `is_found`: it was found by search, and nobody
+    cited it.
     """
 
     key: str
@@ -41,7 +42,7 @@ class ShownFact:
 
     @cached_property
     def gist(self) -> str:
-        """The text; of a long one, its opening and the sentence that is most like each clause."""
+        """The fact's text; a long one is cut to its opening and the sentences most like `said`."""
         if len(self.text) <= MAX_UNFOLDED_CHARS:
             return self.text
         sentences = SENTENCE.findall(self.text)
@@ -57,7 +58,10 @@ class ShownFact:
 
 @dataclass(frozen=True)
 class ShownSentence:
-    """`identity` is what a tick or a reason settles. `words` pairs each stretch with its level."""
+    """A checked sentence for display; `identity` is the key by which the clerk confirms it.
+
+    `words` splits the text into (words, problem level) runs for highlighting.
+    """
 
     sentence: CheckedSentence
     identity: str
@@ -75,9 +79,10 @@ class CheckedPassage:
 
 @dataclass(frozen=True)
 class ShownCase:
-    """`quoted` holds in full what confirming it confirms. `slot` is set if it can be deleted.
+    """An unconfirmed example case; `quoted` is the record's full text that gets confirmed.
 
-    `doubtful` are its words that may be a name or a private matter.
+    `doubtful` are its words that may be a name or a private matter. `slot` is set if the sentence
+    can be deleted.
     """
 
     quoted: list[str]
@@ -87,9 +92,9 @@ class ShownCase:
 
 @dataclass(frozen=True)
 class SentencesToConfirm:
-    """The sentences without a problem. `passages` has them all, beside their facts.
+    """The sentences without a problem that the signer must still confirm, with their facts.
 
-    Those with a value that was not compared share one tick, and the others another.
+    One checkbox confirms those with a value not compared with the records, and another the rest.
     """
 
     passages: list[CheckedPassage]
@@ -137,7 +142,7 @@ def shown_sentence(
 
 
 def shown_fact(fact: Fact, report: Report, said: str = "") -> ShownFact:
-    """The page of the record or figure decides what its reader may see."""
+    """Return a fact for display, linked to its record or figure, whose page checks access."""
     url = ""
     if fact.address and fact.address[0] in BY_SLUG:
         town = f"?{urlencode({'town': fact.town})}" if fact.town else ""

@@ -34,9 +34,10 @@ _FIXED_LINKS = {"none": Link(LinkAuthor.CLERK), "auto": Link(LinkAuthor.PROGRAM)
 
 
 class SourceForm(VersionForm):
-    """The sentence `identity` gets the fact `add`, or loses the fact `drop`.
+    """Adds (`add`) or removes (`drop`) a supporting fact of the sentence `identity`.
 
-    Or the value at the offset `value` gets a `link`: a key with its selector, `none` or `auto`.
+    Alternatively the number at the offset `value` gets a `link`: a fact's key with its selector,
+    `none` or `auto`.
     """
 
     identity = forms.CharField(max_length=40, widget=forms.HiddenInput)

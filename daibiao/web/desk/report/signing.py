@@ -39,9 +39,10 @@ from daibiao.web.form_input import ListField, describe_errors, posted_data
 
 
 class SignOffForm(VersionForm):
-    """`own` has one source for each typed number; `source` stands for those left empty.
+    """The signer's confirmations, and the sources of the numbers that were typed by hand.
 
-    A tick of `accepted` may stand for several sentences, whose identities it lists.
+    `own` has one source for each such number; `source` is used for those left empty. One checkbox
+    in `accepted` may list the identities of several sentences.
     """
 
     source = forms.CharField(label="来源", max_length=MAX_NOTE_CHARS, required=False)
@@ -79,7 +80,7 @@ def sign_off_report(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _submission(form: SignOffForm, desk: Desk, report: Report) -> SignOff:
-    """Raises Refused."""
+    """Return the valid form's data as a `SignOff`. Raises Refused."""
     cleaned = form.cleaned_data
     return SignOff(
         version=cleaned["version"],
@@ -93,7 +94,7 @@ def _submission(form: SignOffForm, desk: Desk, report: Report) -> SignOff:
 
 
 def _checks(desk: Desk, report: Report, form: SignOffForm) -> dict[str, Any]:
-    """Return what is left to do; once nothing of it blocks, also what the signer confirms."""
+    """Return the sign-off dialog's context: to-do items, and if none blocks, what to confirm."""
     before = report.editions.only("number", "version").first()
     if before and before.version == report.version:
         return {"before": before}

@@ -55,7 +55,7 @@ def list_reports(request: HttpRequest) -> HttpResponse:
 def _render_list(
     request: HttpRequest, desk: Desk, refused: NewReportForm | None = None
 ) -> HttpResponse:
-    """`refused` is the form of a file or a pasted text that was not taken."""
+    """Render the list of reports; `refused` is a rejected upload form whose errors are shown."""
     reports, templates = deleted_of(desk.town)
     deleted = {"report-delete": reports, "report-template-delete": templates}
     usual = (BY_SLUG[slug] for slug in (main_form(desk.town), *USUAL_FORMS))
@@ -116,7 +116,7 @@ def create_report(request: HttpRequest) -> HttpResponse:
 
 
 def _start(request: HttpRequest, form: NewReportForm) -> HttpResponse:
-    """Raises Refused, NotAllowed."""
+    """Create the report and redirect to its first page. Raises Refused, NotAllowed."""
     by = form.desk.author
     start = form.start(by)
     report = start_report(start=start, by=by)
@@ -136,7 +136,7 @@ def _start(request: HttpRequest, form: NewReportForm) -> HttpResponse:
 
 
 def _first_step(report: Report, form: NewReportForm) -> str:
-    """Return the route of the page, or of the dialog that asks what the paper leaves open."""
+    """Return the route to open for a new report: a dialog if it needs a choice, else its page."""
     if report.form:
         wants_cases = form.cleaned_data["choose_cases"] and takes_cases(report)
         has_cases = wants_cases and likely_cases(recent_facts(ReportScope.of_report(report)))
@@ -147,9 +147,9 @@ def _first_step(report: Report, form: NewReportForm) -> str:
 
 
 def _commented_copy(form: NewReportForm) -> HttpResponse:
-    """Check a paper for somebody who may only read, and store nothing. Raises Refused.
+    """Check an upload for a read-only user and return it as Word with comments; store nothing.
 
-    It is compared only with the words that the town has confirmed.
+    It is compared only with texts that the town has confirmed. Raises Refused.
     """
     with snapshot():
         facts = ReportFacts(form.scope_of(form.past.text), only_confirmed=True)

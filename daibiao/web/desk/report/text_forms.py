@@ -26,7 +26,7 @@ class EditLockForm(forms.Form):
 
 
 class TreeInput(forms.HiddenInput):
-    """The editor sends its JSON as a file, since a long list outgrows the limit of a form."""
+    """A hidden input that also accepts its JSON as a file, to pass the size limit of forms."""
 
     def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
         if file := files.get(name):
@@ -36,7 +36,7 @@ class TreeInput(forms.HiddenInput):
 
 
 class ReportTextForm(VersionForm):
-    """The editor sends `draft`, the plain box `text`.
+    """A report's whole text: JSON in `draft` from the editor, or plain `text` from a text box.
 
     `base` is the text of `version`, in the format of `draft`. Without it nothing can be merged.
     """
@@ -51,7 +51,7 @@ class ReportTextForm(VersionForm):
         return restore_hidden_people(from_page(sent).draft, current) if sent else None
 
     def edited(self, current: Draft) -> Document:
-        """Return the edited text, with the fields that the editor marks in it. Raises NoDraft."""
+        """Return the posted document, with masked words restored. Raises NoDraft."""
         if self.cleaned_data["draft"]:
             sent = from_page(self.cleaned_data["draft"])
         else:

@@ -42,7 +42,10 @@ class LinkForm(PlacesForm):
 
 
 class OfferChoiceForm(VersionForm):
-    """Each `choice` is a span and the key of its offer, or the key of other words."""
+    """The suggestions that the clerk chose, each as "<span> <key of the suggested value>".
+
+    For a replacement of another office's words, a choice is only the replacement's key.
+    """
 
     choice = ListField(forms.CharField(max_length=MAX_CHOICE_CHARS), label="所选的内容")
 
