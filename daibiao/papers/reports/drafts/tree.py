@@ -220,7 +220,7 @@ def _read_field(mark: schema.Mark, start: int, end: int) -> Field:
 
 
 class _TreeReader:
-    """Reads a tree into a `draft`; `marked` has each run of one mark, with its offsets."""
+    """Reads the editor's JSON into a `draft`; `marked` has each field's mark with its offsets."""
 
     def __init__(self, tree: schema.Tree) -> None:
         self.marked: list[tuple[schema.Mark, int, int]] = []

@@ -1,7 +1,7 @@
 """A pasted text with the register's form that it fills: choose that form and prefill it.
 
 The kind of event chooses the form for a new row; "the same as a recorded event" chooses that row's
-form. When the clerk changes either, what she typed is carried into the other form.
+form. When the clerk changes either, what was typed is carried into the other form.
 """
 
 from collections.abc import Mapping

@@ -122,7 +122,7 @@ def _export_public(request: HttpRequest, desk: Desk, report: Report, ending: str
             if not all(word.is_answered for word in words):
                 asked = {"doubtful": words, "kind": NAMES[ending]}
                 return render_part(request, "export", context | asked)
-        residents = ResidentNames(report.towns)  # anew, with her answers
+        residents = ResidentNames(report.towns)  # anew, with the answers
         people = residents.people_in(draft.text) | PublicText(draft.text, residents).held_names
         paper = paper_of(mask_draft(draft, [*names_of(report.place), *people]))
         data = WRITERS[f".{ending}"](paper)
