@@ -21,7 +21,7 @@ from daibiao.figures.measure import COUNT, Aggregation
 from daibiao.figures.row_days import day_columns, own_day
 from daibiao.figures.series import date_path_of
 from daibiao.figures.source import Rows
-from daibiao.lib.date_ranges import is_month_only, is_year_only
+from daibiao.lib.date_ranges import MonthOnly, day_as_known, is_month_only, is_year_only
 from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.periods import Period
 
@@ -117,7 +117,8 @@ def _days(form: str, step: str, rows: Iterable[Any]) -> list[str]:
 
 def _known_day(row: Any, step: str) -> date | None:
     # A model loads its own dates as YearOnly or MonthOnly; an annotation loses that.
-    return (getattr(row, step) if step else None) or own_day(vars(row))
+    day = (getattr(row, step) if step else None) or own_day(vars(row))
+    return day_as_known(day, month_only=isinstance(day, MonthOnly))
 
 
 def _day_at_end(days: Sequence[date], *, is_first: bool) -> list[date]:

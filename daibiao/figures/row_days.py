@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import F, Model
 
 from daibiao.figures.source import Source
-from daibiao.lib.date_ranges import YearOnly, day_as_known
+from daibiao.lib.date_ranges import YearOnly, with_part_of_month
 
 _PRECISION_MARKS = ("month_only", "year_only")
 
@@ -31,4 +31,4 @@ def own_day(row: Mapping[str, Any]) -> date | None:
     day: date | None = row.get("on")
     if day and row.get("is_year_only") and (day.month, day.day) == (1, 1):
         return YearOnly.of(day.year)
-    return day_as_known(day, month_only=bool(row.get("is_month_only")))
+    return with_part_of_month(day, month_only=bool(row.get("is_month_only")))

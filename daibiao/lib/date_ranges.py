@@ -38,11 +38,18 @@ def is_month_only(value: object) -> bool:
     return type(value) is MonthOnly and value.day == 1
 
 
+def with_part_of_month(day: dt.date | None, *, month_only: bool) -> dt.date | None:
+    """Return a stored day as MonthOnly if its row knows no more, keeping the 21 that means 下旬."""
+    if day is None or not month_only or is_year_only(day):
+        return day
+    return MonthOnly(day.year, day.month, day.day)
+
+
 def day_as_known(day: dt.date | None, *, month_only: bool) -> dt.date | None:
     """Return a stored day for display: as MonthOnly if its row knows only the month."""
     if day is None or not month_only or is_year_only(day):
         return day
-    return MonthOnly(day.year, day.month, day.day)
+    return MonthOnly(day.year, day.month, 1)
 
 
 def known_day(day: dt.date | None) -> dt.date | None:

@@ -45,6 +45,7 @@ from daibiao.office.parsing.unclear_remarks import (
     check_unclear_remark,
     check_unclear_title,
 )
+from daibiao.office.parsing.values import LAST_DAYS
 from daibiao.office.parsing.words import plain_cell
 from daibiao.office.parsing.years import infer_following_year, to_calendar_date, to_date_or_month
 from daibiao.records.catalogue import BY_CODE
@@ -365,7 +366,8 @@ class LineValidator:
         days = (self._date_from(w, None) for w, _ in evidence.on(name) if w.day and w.day.day)
         exact = next((day for day in days if isinstance(day, dt.date)), None)
         text = f"“{self.names[name]}”只写了{format_month(month)}，没有写哪一天"
-        if cutoff and month.first <= cutoff <= month.last:
+        is_up_to_cutoff = whole is not None and month.part in LAST_DAYS
+        if cutoff and month.first <= cutoff <= month.last and not is_up_to_cutoff:
             source = evidence.remark.text or next((w.text for w in evidence.comments.values()), "")
             line.doubt(
                 "month_only_at_cutoff",

@@ -103,7 +103,8 @@ class Event(Row):
         ]
 
     def __str__(self) -> str:
-        return f"{self.held_on or '未定日期'} {self.title}"
+        day = f"{self.held_on:%Y-%m}" if self.held_on and self.month_only else self.held_on
+        return f"{day or '未定日期'} {self.title}"
 
     @property
     def dated_title(self) -> str:

@@ -80,10 +80,11 @@ def _find_planned_events(spec: ReminderSpec, township: Township, today: date) ->
     for row in rows.select_related("event__home").order_by("event__held_on", "pk")[
         :MAX_ITEMS_PER_KIND
     ]:
-        yield _build_due(spec, row.pk, row.event.held_on, row.event.title, today)  # type: ignore[attr-defined]
+        yield _build_due(spec, row.pk, row.event, today)  # type: ignore[attr-defined]
 
 
-def _build_due(spec: ReminderSpec, row: int, held_on: date, title: str, today: date) -> Due:
+def _build_due(spec: ReminderSpec, row: int, event: Event, today: date) -> Due:
+    held_on, title = event.held_on or today, event.title
     is_past = held_on < today
     notice_by = held_on - timedelta(days=spec.notice_days)
     note = (
@@ -96,9 +97,7 @@ def _build_due(spec: ReminderSpec, row: int, held_on: date, title: str, today: d
         register=spec.register.slug,
         row=row,
         title=f"{title}，日子过了还没有登记" if is_past else title,
-        detail=Phrase(
-            f"{spec.what} · {format_month_day(held_on)}" + ("" if is_past else f" · {note}")
-        ),
+        detail=Phrase(f"{spec.what} · {event.day_words}" + ("" if is_past else f" · {note}")),
         authority=PLANNED if is_past else spec.notice_source or PLANNED,
         verb=spec.verb,
         began=notice_by if spec.notice_days else None,

@@ -146,5 +146,5 @@ def _hand_over(duty: ReceptionDuty, taker: Person, by: Author, verb: str = "swap
 
 
 def _format_day(duty: ReceptionDuty) -> str:
-    held_on = duty.reception.event.held_on
-    return format_month_day(held_on) if held_on else "未定日期"
+    event = duty.reception.event
+    return event.day_words if event.held_on else "未定日期"

@@ -59,7 +59,7 @@ def _to_start(dispute: Dispute, limits: Limits) -> Due:
         dispute,
         kind="dispute.start",
         title=f"{dispute.called}还没有开始调解",
-        detail=f"矛盾纠纷 · {format_month_day(found_on) if found_on else '日期不详'}登记",
+        detail=f"矛盾纠纷 · {dispute.day_words}登记",
         authority=f"{limit.number}天内开始调解（{limit.source}）",
         verb="开始调解",
         step="start",

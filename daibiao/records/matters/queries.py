@@ -126,14 +126,13 @@ def disputes_to_confirm(township: Township) -> list[Due]:
 
 def _to_settle(dispute: Dispute, limits: Limits) -> Due:
     limit = limits.get(deadlines.FINISH_MONTHS)
-    found_on = dispute.found_on
-    began = (dispute.followed_up_on if dispute.is_broken else None) or found_on
+    began = (dispute.followed_up_on if dispute.is_broken else None) or dispute.found_on
     return Due(
         kind="dispute.settle",
         register=disputes.REGISTER.slug,
         row=dispute.pk,
         title=dispute.called + ("的协议没有履行" if dispute.is_broken else "还在调解"),
-        detail=f"矛盾纠纷 · {format_month_day(found_on) if found_on else '日期不详'}登记",
+        detail=f"矛盾纠纷 · {dispute.day_words}登记",
         authority=f"{limit.number}个月内（{limit.source}）" if limit else "还没有化解的纠纷",
         verb="登记结果",
         blank="outcome",

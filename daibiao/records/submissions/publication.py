@@ -8,6 +8,7 @@ from django.db.models import Q
 from daibiao.core.consents.models import Part
 from daibiao.core.consents.queries import Consented
 from daibiao.core.places.models import Township
+from daibiao.lib.date_ranges import day_as_known
 from daibiao.records.matters.anonymization import anonymize_text
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.opinion_choices import Result
@@ -48,7 +49,7 @@ def _summarize(row: Opinion, public: Consented) -> SettledOpinion:
     return SettledOpinion(
         topic=row.get_topic_display(),
         village=str(row.village),
-        received_on=row.received_on or date.min,
+        received_on=day_as_known(row.received_on, month_only=row.month_only) or date.min,
         done_on=row.resulted_on or date.min,
         words=anonymize_text(row, row.content)
         if public.may_show(Part.WORDS, Opinion, row.pk)

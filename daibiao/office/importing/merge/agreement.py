@@ -13,7 +13,13 @@ from daibiao.core.people.models.mandates import Mandate
 from daibiao.core.registers.number_reading import Unsealer
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.registry import register_of
-from daibiao.lib.date_ranges import MonthOnly, day_as_known, is_coarser, is_year_only, known_day
+from daibiao.lib.date_ranges import (
+    MonthOnly,
+    is_coarser,
+    is_year_only,
+    known_day,
+    with_part_of_month,
+)
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.drafts.draft import RowDraft
 from daibiao.office.importing.drafts.identity_keys import (
@@ -60,7 +66,7 @@ def value_as_known(row: Model, name: str) -> Any:
     """Return a column's value; the row's own day is a MonthOnly if only its month is known."""
     values = vars(row)
     if values.get("month_only") and name == day_field_of(type(row)):
-        return day_as_known(values[name], month_only=True)
+        return with_part_of_month(values[name], month_only=True)
     return values.get(name)
 
 

@@ -17,6 +17,8 @@ from daibiao.core.registers.import_hints import (
 from daibiao.core.registers.past_view import PastView
 from daibiao.core.registers.register import Register
 from daibiao.core.registers.standing import Row
+from daibiao.lib.date_ranges import day_as_known
+from daibiao.lib.date_text import format_month_day
 from daibiao.lib.typed_dates import Timing
 from daibiao.records.matters.history import DatedField
 from daibiao.records.matters.rules import not_before
@@ -152,6 +154,12 @@ class Dispute(Row, NotesFilled):
 
     def __str__(self) -> str:
         return f"{self.found_on} {self.get_kind_display()}"
+
+    @property
+    def day_words(self) -> str:
+        """The day on which it was found, as far as that is known: 8月3日, 8月 or 日期不详."""
+        day = day_as_known(self.found_on, month_only=self.month_only)
+        return format_month_day(day) if day else "日期不详"
 
     @property
     def is_broken(self) -> bool:

@@ -87,7 +87,8 @@ MIN_ROWS = 20
 MIN_FILLED_SHARE = 0.7
 _FIELD = attrgetter("field")
 _NOTHING = frozenset[str]()
-_END_OF_MONTH = re.compile(r"月[底末]|月(?:份|底|末)?(?:之|以)?前")
+_END_OF_MONTH = re.compile(r"月[底末]")
+_BEFORE_END_OF_MONTH = re.compile(r"月(?:份|底|末)?(?:之|以)?前")
 _FROM_LAST_YEAR = re.compile(
     r"(?:去年|上一?年度?)(?:结转|遗留|延续|转入|转来|未完|票决|定的|没[干做完])"
 )
@@ -285,7 +286,10 @@ class RowRules:
             flaw = self.days.read(line, field, raw, section)
             month = line.values.get(field.name)
             due = field.kind is Kind.DATE and is_due(field.heading)
-            by_its_end = due or _END_OF_MONTH.search(cells.as_text(raw))
+            text = cells.as_text(raw)
+            # What took place at 10月底 has no exact day, and only a row's own day can say so.
+            is_at_end = field.name != self.days.day and _END_OF_MONTH.search(text)
+            by_its_end = due or is_at_end or _BEFORE_END_OF_MONTH.search(text)
             if isinstance(month, Month) and by_its_end:
                 # 12月底前 is a day, and so is 限12月
                 line.values.set(field.name, month.last, line.values.origin(field.name))
