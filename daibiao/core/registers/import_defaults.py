@@ -61,7 +61,7 @@ class ParsedLineView(Protocol):
         """Return the only choice with a keyword anywhere in the cell, or None."""
 
     def unread_clauses(self, field: str, choices: Sequence[type[TextChoices]]) -> list[str]:
-        """Return the cell's clauses that are, apart from a date, no word for any of the choices."""
+        """Return the clauses that are no result and, apart from a date, none of the choices."""
 
     def first_mentioned(self, choices: Sequence[TextChoices], field: str) -> str | None:
         """Return the first of `choices` that the cell mentions, or None."""

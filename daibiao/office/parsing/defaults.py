@@ -15,6 +15,7 @@ from daibiao.lib.date_tokens import DATE_CHARACTERS
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.office.parsing.choice_guesses import guess_choice
 from daibiao.office.parsing.choice_matching import level_of, match_choice_codes
+from daibiao.office.parsing.finished_work import is_only_a_result
 from daibiao.office.parsing.lines import FILLED_DOWN, ImportLine, LineStanding, WorkbookContext
 from daibiao.office.parsing.origins import (
     FROM_ANSWER,
@@ -27,6 +28,7 @@ from daibiao.office.parsing.schemas import choice_words, schemas_by_code
 from daibiao.office.parsing.values import as_text
 from daibiao.office.parsing.whole_cells import is_tentative
 from daibiao.office.parsing.words import plain_cell, table
+from daibiao.office.parsing.yes_or_no import SECRET
 from daibiao.records.catalogue import BY_CODE
 
 # These do not block a default, so one may build on another.
@@ -86,7 +88,8 @@ class LineView:
         return codes.pop() if len(codes) == 1 else None
 
     def unread_clauses(self, field: str, choices: Sequence[type[TextChoices]]) -> list[str]:
-        clauses = (_DATE.sub("", clause) for clause in _CLAUSE_END.split(self.text(field)))
+        written = _CLAUSE_END.split(self.text(field))
+        clauses = (_DATE.sub("", clause) for clause in written if not is_only_a_result(clause))
         known = [choice_words(one.__name__) for one in choices]
         return [
             clause
@@ -158,7 +161,8 @@ class DefaultFiller:
             if value is not None:
                 value = str(value) if isinstance(value, TextChoices) else value
                 values.set(name, value, self._origin(usual, line))
-                if self.notice_rows.setdefault(usual.field, line.row) == line.row:
+                is_first = self.notice_rows.setdefault(usual.field, line.row) == line.row
+                if is_first or name == SECRET:  # each confidential row is named on the page
                     line.repair("usual", f"{usual.explanation}。", field=usual.field)
 
     def _origin(self, usual: ImportDefault, line: ImportLine) -> ValueOrigin:

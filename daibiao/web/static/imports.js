@@ -149,11 +149,29 @@
     restore();
   }
 
-  /* The page reloads when the answers are counted, but not while the next one is being typed. */
-  document.addEventListener("htmx:beforeRequest", function (e) {
-    var focused = document.activeElement;
-    if (e.target.id === "why" && focused && focused.matches("input, select")) e.preventDefault();
+  /* The page reloads when the answers are counted, but not while the next one is being typed,
+     pressed or sent: a reload cancels a form that is on its way. The next poll tries again. */
+  var PRESS_REST = 1500,
+    SENDING_REST = 30000,
+    restsUntil = 0;
+  function rest(time) {
+    restsUntil = Math.max(restsUntil, Date.now() + time);
+  }
+  function holdReload(e) {
+    var focused = document.activeElement,
+      isTyping = focused && focused.matches("input, select");
+    if (e.target.id !== "why" || !(isTyping || Date.now() < restsUntil)) return;
+    e.preventDefault();
+    e.stopPropagation(); // or desk.js would take the page to be reloading
+  }
+  document.addEventListener("pointerdown", function () {
+    rest(PRESS_REST);
   });
+  window.addEventListener("submit", function (e) {
+    if (!e.defaultPrevented) rest(SENDING_REST);
+  });
+  document.addEventListener("htmx:beforeRequest", holdReload, true);
+  document.addEventListener("htmx:beforeOnLoad", holdReload, true);
 
   var bar = document.getElementById("reread");
   if (bar) {

@@ -136,8 +136,13 @@ def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> 
 
 
 def open_questions(job: ImportJob) -> list[JobQuestion]:
-    """Return the unanswered questions, those that block most rows first."""
-    return list(_questions(job).filter(said=""))
+    """Return the unanswered questions, those that block most rows first.
+
+    A preview that began before an answer was given asks again; the one after it will not.
+    """
+    given = collect_answers(job) if job.is_stale else {}
+    unanswered = _questions(job).filter(said="")
+    return [question for question in unanswered if all_rows_place(question.mark) not in given]
 
 
 def _questions(job: ImportJob) -> Any:

@@ -168,6 +168,9 @@ def _resolve_name(lookup: LookupResult, column: Column, name: Name) -> Person | 
     if not lookup.context.has_roster and _is_a_name(lookup, column, name):
         _take_role_from_note(lookup, name)
         return _resolve_without_roster(lookup, column, name)
+    if name.text in lookup.context.awaited and not lookup.context.people.is_known(name.text):
+        _report_not_found(lookup, column, name)  # and neither a misspelling nor a former deputy
+        return None
     match = _match_name(lookup, column, name)
     if (
         match.person is not None

@@ -20,7 +20,7 @@ from daibiao.core.registers.rules import (
 )
 from daibiao.core.registers.spans import is_running
 from daibiao.core.registers.standing import Standing
-from daibiao.lib.date_text import format_day
+from daibiao.lib.date_text import format_day, format_month
 from daibiao.lib.names import ABSENCE, read_names
 from daibiao.office.importing.detect.evidence import is_minor
 from daibiao.office.importing.drafts.context import ImportContext, load_sources
@@ -139,7 +139,9 @@ class QuestionFinder:
                     f"参加的是“{problem.text}”，没有写人数。按当天在任、没有请假的人数登记吗？"
                 )
         names = line.facts.get(ATTENDEES, ())
-        others = [one for one in names if not context.people.is_known(one)]
+        others = [
+            one for one in names if not (context.people.is_known(one) or one in context.awaited)
+        ]
         is_open = all(p.field != name or p.kind is ProblemSeverity.REPAIRED for p in line.problems)
         if context.has_roster and others and is_open and line.values.get(name) == len(names):
             message = f"“{'、'.join(others)}”不在代表名册中。人数只算代表，这一行有几名代表？"
@@ -317,8 +319,9 @@ def _ask_about_known_session(line: ImportLine, resolved: ResolvedLine) -> list[L
         return []
     if known in context.event_lookup.on(build_event(resolved, EventKind.SESSION, title).held_on):
         return []
+    when = (format_month if known.month_only else format_day)(known.held_on)
     message = (
-        f"已有“{known.title}”，时间是{format_day(known.held_on)}，再登记就是两次。"
+        f"已有“{known.title}”，时间是{when}，再登记就是两次。"
         "是同一次会议的，请写同一天；改期的，请先改原来那一条"
     )
     return [LineProblem(ProblemSeverity.DOUBTFUL, "session_known", message, name, line.cell(name))]

@@ -24,10 +24,12 @@ from daibiao.office.parsing.lines import (
     SheetOverview,
     columns_not_stored,
 )
+from daibiao.office.parsing.yes_or_no import SECRET
 
 MAX_NOTICES = 3
 MAX_WARNINGS = 10
-_ASSUMED = frozenset({"read_as", "deputy_name_typo", "village_typo", "ticked"})
+_ASSUMED = frozenset({"read_as", "ticked"})
+_CORRECTED_NAMES = frozenset({"deputy_name_typo", "village_typo"})
 _WARNINGS = frozenset(
     {
         "only_on_duty",
@@ -158,7 +160,7 @@ class SheetVerdict:
 
     @property
     def notices(self) -> list[str]:
-        """The first few messages on cells left empty or read loosely, then `table_notices`."""
+        """All `weighty_notices`, a few on cells left empty or read loosely, and `table_notices`."""
         alike = [asked for asked in self.problems if asked.problem.code in _ASSUMED]
         repaired = (
             asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
@@ -171,7 +173,21 @@ class SheetVerdict:
             more.append(f"另有{len(messages) - MAX_NOTICES}处，见各行")
         if self.incomplete:
             more.append(f"{len(self.incomplete)}行里有存疑的格，这些格答复后才计入数字")
-        return [*[*messages][:MAX_NOTICES], *more, *self.table_notices]
+        return [*self.weighty_notices, *[*messages][:MAX_NOTICES], *more, *self.table_notices]
+
+    @property
+    def weighty_notices(self) -> list[str]:
+        """Each corrected name and each reason for inferred secrecy, with its rows."""
+        rows: defaultdict[str, list[str]] = defaultdict(list)
+        for asked in self.problems:
+            is_secrecy = asked.problem.code == "usual" and asked.problem.field == SECRET
+            if is_secrecy or asked.problem.code in _CORRECTED_NAMES:
+                rows[asked.problem.message].append(str(asked.row))
+        notices = []
+        for message, own in rows.items():
+            more = f"等{len(own)}行" if own[MAX_WARNINGS:] else ""
+            notices.append(f"第{'、'.join(own[:MAX_WARNINGS])}行{more}：{message}")
+        return notices
 
     @property
     def table_notices(self) -> list[str]:

@@ -137,6 +137,8 @@ def _draft_attendees(resolved: ResolvedLine, event: Event) -> Iterator[RowDraft]
             row = Attendance(event=event, person=found.person, presence=presence, way=way)
             # It only fills: a leave that somebody recorded says more than a list of names.
             yield resolved.draft(row, fills=True)
+        elif name in resolved.context.awaited:
+            resolved.lost = True  # the line is read again once the roster has this deputy
 
 
 def build_activities(resolved: ResolvedLine) -> list[RowDraft]:

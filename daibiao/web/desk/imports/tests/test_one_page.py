@@ -15,7 +15,9 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.news.models import NewsItem
+from daibiao.office.importing.jobs.answers import open_questions
 from daibiao.office.importing.models import ImportBatch, ImportJob
+from daibiao.office.importing.resolve.decisions import all_rows_place
 from daibiao.papers.reports.models import RecordNote, Template
 from daibiao.papers.reports.tests.drafting import drafted, text_of
 from daibiao.records.events.models import Event
@@ -105,3 +107,19 @@ def test_an_item_that_reads_otherwise_than_the_page_showed_waits(
 
     assert ImportJob.objects.filter(state="done").count() == 2
     assert NewsItem.objects.get(name="信息3.docx").state == "waiting"
+
+
+def test_a_deputy_whose_roster_line_waits_is_no_stranger(client: Client, town: Township) -> None:
+    tables = {
+        "代表花名册": ("姓名,性别,备注", "周德明,男,", "刘桂芳,女,", "李国强,男,县代表"),
+        "视察调研登记表": ("时间,视察内容,参加代表", "2026.6.16,视察防汛,周德明、李国强"),
+    }
+    files = [SimpleUploadedFile(f"{n}.csv", "\n".join(rows).encode()) for n, rows in tables.items()]
+    address = client.post(reverse("import"), {"year": 2026, "files": files})["Location"]
+    job = ImportJob.objects.get()
+    asked = next(one for one in open_questions(job) if "别一级" in one.told["message"])
+    assert "不在代表名册中" not in client.get(address).text
+
+    # An answer that came while this preview was being made is not asked for again.
+    job.answers, job.answered = [[*all_rows_place(asked.mark), "按建议"]], job.answered + 1
+    assert asked not in open_questions(job)
