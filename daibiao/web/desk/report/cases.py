@@ -17,6 +17,7 @@ from daibiao.papers.reports.editing.from_records.case_choice import (
     likely_cases,
     offered_sentence,
     takes_cases,
+    told_cases,
 )
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.writing.facts.material import NamesResident
@@ -136,7 +137,7 @@ def choose_report_cases(request: HttpRequest, report: int) -> HttpResponse:
     if not takes_cases(row):
         return redirect("report-page", row.pk)
     facts, data = ReportFacts(ReportScope.of_report(row)), posted_data(request)
-    cases, page = likely_cases(facts), PageForm(data)
+    cases, page = likely_cases(facts, told_cases(row, facts)), PageForm(data)
     if not page.is_valid():
         offered = [CaseForm(None, case, row, facts) for case in cases[:MAX_CASES_OFFERED]]
         return _page(request, desk, row, page, offered)

@@ -1,7 +1,7 @@
 """选事例: rank the matters that a paper could tell, and store the ones that the clerk keeps."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
@@ -22,6 +22,7 @@ from daibiao.papers.reports.editing.paragraph_edits import (
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.material import (
     refuse_private_words,
     save_note,
@@ -29,7 +30,12 @@ from daibiao.papers.reports.writing.facts.material import (
     state_facts,
 )
 from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import MAX_MATTERS_READ, CitableRecord, ReportFacts
+from daibiao.papers.reports.writing.facts.store import (
+    MAX_MATTERS_READ,
+    CitableRecord,
+    ReportFacts,
+    valid_citation,
+)
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
@@ -85,17 +91,21 @@ class TooManyCases(Refused):
 
 @dataclass(frozen=True)
 class OfferedCase:
-    """A record offered as an example, with its texts and its problem, action and result."""
+    """A record offered as an example, with its texts and its problem, action and result.
+
+    One that `is_told` stands in the report already, and would leave it if it were not kept.
+    """
 
     record: CitableRecord
     key: str
     likelihood: CaseLikelihood
     sources: Sequence[StorySource]
     story: Story
+    is_told: bool = False
 
     @property
     def is_chosen(self) -> bool:
-        return self.likelihood is CaseLikelihood.CHOSEN
+        return self.is_told or self.likelihood is CaseLikelihood.CHOSEN
 
 
 @dataclass(frozen=True)
@@ -124,20 +134,33 @@ def takes_cases(report: Report) -> bool:
     return is_told and (scope.takes_statements or scope.is_several_years)
 
 
-def likely_cases(facts: ReportFacts) -> list[OfferedCase]:
-    """Return the records that could be examples, best first, varying the topic among equals."""
+def told_cases(report: Report, facts: ReportFacts) -> set[tuple[str, int]]:
+    """Return the addresses of the matters that the report tells as done."""
+    chips = (placed.chip for placed in draft_of_report(report).chips)
+    return facts.cited_addresses(
+        chip
+        for chip in chips
+        if (citation := valid_citation(chip.code)) and KINDS[citation.kind].is_achievement
+    )
+
+
+def likely_cases(facts: ReportFacts, told: Collection[tuple[str, int]] = ()) -> list[OfferedCase]:
+    """Return the records that could be examples, best first, varying the topic among equals.
+
+    Those with the addresses `told` come first.
+    """
     cases: dict[tuple[str, int], OfferedCase] = {}
     for kind in _patterns(facts.scope):
         for record in facts.first_records(kind, MAX_MATTERS_READ):
             if record.address not in cases and (case := _as_case(record, facts)):
-                cases[record.address] = case
+                cases[record.address] = replace(case, is_told=record.address in told)
     seen: Counter[tuple[CaseLikelihood, str]] = Counter()
     ranks = {}
     for case in cases.values():
         group = (case.likelihood, facts.field_of(case.record))
         ranks[case.key] = (case.likelihood, seen[group])
         seen[group] += 1
-    ranked = sorted(cases.values(), key=lambda case: ranks[case.key])
+    ranked = sorted(cases.values(), key=lambda case: (not case.is_chosen, ranks[case.key]))
     return _repeats_last(ranked)
 
 
