@@ -1,7 +1,7 @@
 """The board 代表履职情况: a year's figures, and the matters that were solved in it."""
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
 from itertools import chain
@@ -15,7 +15,7 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
-from daibiao.papers.reports.writing.stories.sources import result_in_remark
+from daibiao.papers.reports.writing.stories.sources import result_in_remark, result_of_work
 from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.catalogue import BY_SLUG
@@ -23,6 +23,7 @@ from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_during, serves_whole_office
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.matters.models.satisfaction import Satisfaction
+from daibiao.records.supervision.models import LivelihoodProject
 from daibiao.text.documents.boards import Count, Deed, Work
 
 MAX_COUNTS = 6
@@ -102,7 +103,8 @@ class YearOfWork:
         that names a resident or a private matter is left out.
         """
         deeds: dict[str, tuple[Deed, bool]] = {}
-        for deed, words, is_solved in chain(self._concluded_suggestions(), self._event_results()):
+        found = chain(self._concluded_suggestions(), self._event_results(), self._project_results())
+        for deed, words, is_solved in found:
             if len(words) <= MAX_DEED_CHARS and self._gate.clear(words) == words:
                 deeds.setdefault(deed.title, (deed, is_solved))
         return dict(deeds.values())
@@ -129,7 +131,7 @@ class YearOfWork:
             yield deed, f"{row.title}。{results[row]}", is_solved
 
     def _event_results(self) -> Iterator[tuple[Deed, str, bool]]:
-        """Yield the results that the clerk has confirmed of inspections and activities."""
+        """Yield the results that the clerk has confirmed, then those in the remarks of events."""
         notes = RecordNote.objects.filter(township=self._home.township_id, book__in=WITH_RESULTS)
         events = Event.objects.counted().filter(
             held_on__range=(self._period.first, self._period.last)
@@ -140,6 +142,24 @@ class YearOfWork:
             own = events.filter(**{BY_SLUG[note.book].event_relation: note.row})
             if result and (event := own.first()):
                 yield Deed(event.title, result), f"{event.title}。{result}", True
+        remarked = events.exclude(remark="").order_by("held_on", "pk")
+        yield from _remarked_deeds(remarked.values_list("title", "remark"))
+
+    def _project_results(self) -> Iterator[tuple[Deed, str, bool]]:
+        """Yield the results in the remarks of the finished projects, on the town's own board."""
+        if self._is_for_town:
+            finished = LivelihoodProject.objects.counted().filter(
+                township=self._home.township_id,
+                chosen=True,
+                completed_on__range=(self._period.first, self._period.last),
+            )
+            yield from _remarked_deeds(finished.order_by("pk").values_list("name", "remark"))
+
+
+def _remarked_deeds(rows: Iterable[tuple[str, str]]) -> Iterator[tuple[Deed, str, bool]]:
+    for title, remark in rows:
+        if result := result_of_work(remark):
+            yield Deed(title, result), f"{title}。{result}", True
 
 
 def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = ()) -> str:

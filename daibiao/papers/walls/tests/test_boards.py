@@ -25,7 +25,7 @@ from daibiao.records.homes.reception_days import arrange_rota
 from daibiao.records.households.models import Household, Pairing
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.plans.models import PlanItem
-from daibiao.records.supervision.models import Inspection
+from daibiao.records.supervision.models import Inspection, LivelihoodProject
 from daibiao.text.documents.boards import Board, BoardKind
 from tests.support.builders import (
     OPERATOR,
@@ -223,6 +223,25 @@ def test_a_result_in_a_remark_and_a_confirmed_one_are_deeds(home: Home) -> None:
     assert [(deed.title, deed.detail) for deed in shown(home, WORK).deeds] == [
         ("硬化产业路", "硬化1.8公里"),
         ("视察农田建设", "新修排水渠800米"),
+    ]
+
+
+def test_the_remarks_of_events_and_finished_projects_are_deeds(home: Home) -> None:
+    town, day = home.township, date(2025, 3, 1)
+    Home.objects.update(level=HomeLevel.TOWNSHIP)
+    home.refresh_from_db()
+    for title, remark in (("视察河道", "清理河道2.5公里"), ("视察道路", "为村民牛满仓修路30米")):
+        Event.objects.create(
+            township=town, kind="inspection", title=title, held_on=day, remark=remark
+        )
+    for name, completed_on in (("敬老院改造", day), ("卫生院改造", None)):
+        LivelihoodProject.objects.create(
+            township=town, name=name, collected_on=day, candidate=True, chosen=True,
+            completed_on=completed_on, remark="新增床位30张",
+        )  # fmt: skip
+    assert [(deed.title, deed.detail) for deed in shown(home, WORK).deeds] == [
+        ("视察河道", "清理河道2.5公里"),
+        ("敬老院改造", "新增床位30张"),
     ]
 
 

@@ -15,6 +15,7 @@ from daibiao.lib.news_layout import widen_stops
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.facts import phrases
 from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.writing.stories.sources import result_of_work
 from daibiao.papers.reports.writing.stories.story import WHOLE, Story
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.congress.models.fiscal import budget_of
@@ -23,6 +24,7 @@ from daibiao.records.events.models import Presence, Way
 MYRIAD = 10_000
 MAX_LISTED = 3
 MAX_ATTENDEES = 6
+RESULT = "result"  # the name of the detail that `remarked_result` gives
 
 
 class QuotingKind(Enum):
@@ -128,6 +130,24 @@ def story_quotation() -> RecordDetail:
 
 def prose(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
     return replace(text(path, phrase), is_prose=True)
+
+
+def remarked_result(path: str) -> RecordDetail:
+    """What a remark says came of the work. A county's paper quotes no town's remarks."""
+
+    def write(row: Any, scope: ReportScope) -> str:
+        return widen_stops(result_of_work(value_at(row, path))) if scope.town else ""
+
+    return RecordDetail(path, write, is_prose=True)
+
+
+def place_beside_title() -> RecordDetail:
+    """An event's place, unless its title names it."""
+
+    def write(row: Any, _: ReportScope) -> str:
+        return "" if row.event.place in row.event.title else phrases.short(row.event.place)
+
+    return RecordDetail("event__place", write, quoting=QuotingKind.TITLE)
 
 
 def person(path: str) -> RecordDetail:

@@ -18,6 +18,7 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.office.dossier.records import visited_by
 from daibiao.papers.reports.writing.facts import phrases, queries
 from daibiao.papers.reports.writing.facts.details import (
+    RESULT,
     QuotingKind,
     RecordDetail,
     activity_way,
@@ -37,9 +38,11 @@ from daibiao.papers.reports.writing.facts.details import (
     number,
     once_dated,
     person,
+    place_beside_title,
     planned_task,
     project_name,
     prose,
+    remarked_result,
     resolution_forms,
     story,
     story_answer,
@@ -136,6 +139,7 @@ EVENT = {
     "campaign": title("event__campaign"),
     "attendees": replace(value("event__attendances", attendees), is_person=True),
     "town": title("event__township__name"),
+    RESULT: remarked_result("event__remark"),
 }
 STORY = {f"story_{part}": story(part) for part in ("problem", "action", "result")}
 STORY["story_answer"] = story_answer()
@@ -202,6 +206,7 @@ SPECIAL_REPORT = RecordKind(
         "forwarded": month("forwarded_on"),
         "followed_up": month("followed_up_on"),
         **follow_up_details("special-reports"),
+        RESULT: remarked_result("remark"),
     },
     order=("-followed_up_on", "-opinions"), varied=("topic", "month"), field_detail="title",
     identity=("title",),
@@ -240,6 +245,7 @@ PROJECT = RecordKind(
         "carried": once_dated("carried_on", value("", lambda *_: "结转下一年度")),
         "carry_reason": once_dated("carried_on", prose("carry_reason", phrases.clean)),
         "month": month("completed_on"),
+        RESULT: once_dated("completed_on", remarked_result("remark")),
         "town": title("township__name"),
     },
     order=("-budget", "-votes"), varied=("name",), identity=("name",),
@@ -386,7 +392,7 @@ KINDS: dict[str, RecordKind] = {
     "appraisal": RecordKind(
         "工作评议", "appraisals", figure("appraisals.units"),
         {"unit": title("unit"), "month": month("held_on"), **BALLOTS}
-        | follow_up_details("appraisals"),
+        | follow_up_details("appraisals") | {RESULT: remarked_result("remark")},
         varied=("unit",),
     ),
     "supervised_project": RecordKind(
@@ -399,6 +405,7 @@ KINDS: dict[str, RecordKind] = {
             "feedback": prose("feedback"),
             **follow_up_details("supervised-projects"),
             "fed_back": month("fed_back_on"),
+            RESULT: remarked_result("remark"),
         },
         order=("fed_back_on",), varied=("name",), identity=("name",),
     ),
@@ -452,6 +459,8 @@ KINDS: dict[str, RecordKind] = {
         "代表活动", "activities", figure("activities.own"),
         EVENT | {
             "topic": title("event__title", phrases.activity),
+            "deed": title("event__title", phrases.deed),
+            "other_place": place_beside_title(),
             "outcome": prose("outcome", phrases.sentences),
             "organiser": title("organiser"),
             "way": RecordDetail("kind", activity_way, quoting=QuotingKind.TITLE),

@@ -22,6 +22,7 @@ _NUMERAL = "[0-9一二三四五六七八九十]{1,3}"
 # A title that was noted as a spoken clause cannot stand where a sentence needs a noun.
 _AGENDA_VERB = "(?:研究|讨论|审议|审查|听取|通报|部署|通过|表决|批准|商量|审定|确定|酝酿|传达|学习)"
 _SPOKEN = "咋|怎么|啥|一遍|一下|的事$|^(?:在(?!建)|[赴到去挨把给看查听说议]|定(?!点)|审(?!计))"
+_DEED = lazy_re("(?:评议|走访|慰问|看望|视察|检查|督办|旁听|参观|观摩|向(?:原选区)?选民)++..")
 _SERIAL = lazy_re(r"[（(]第?[一二三四五六七八九十\d]{1,3}[期次批场]?[）)]$")
 _CLAUSES = lazy_re("[，,。；;：:！？\n]")
 _ATTRIBUTED = lazy_re(
@@ -129,6 +130,12 @@ def activity(title: str) -> str:
         "活动|(?<=座谈)会",
         unless="开展|举[办行]|召开|人大(?!代表)|[镇乡道]人大|会议?$",  # a headline, or a meeting
     )
+
+
+def deed(title: str) -> str:
+    """Return a title that is a verb with its object, to follow 组织代表: 评议镇卫生院工作."""
+    bare = _trim(title, "(?:组织)?(?:人大)?(?:代表)?", "", unless="(?:活动|[会日])$")
+    return bare if _DEED.match(bare) else ""
 
 
 def session_name(title: str) -> str:

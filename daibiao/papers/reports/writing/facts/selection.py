@@ -66,7 +66,7 @@ def _fullness(record: CitableRecord, facts: ReportFacts) -> int:
         for part in ("problem", "result")
     )
     if not problem:
-        return 1 if result else 0
+        return 1 if result or facts.result_of(record) else 0
     if not result:
         return 2
     return 3 if facts.story(record).proposed else 4

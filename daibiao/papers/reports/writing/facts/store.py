@@ -26,7 +26,7 @@ from daibiao.papers.reports.drafts.draft import Chip, chip
 from daibiao.papers.reports.models import RecordNote, StatedFact
 from daibiao.papers.reports.reader.town_names import load_place_names
 from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
-from daibiao.papers.reports.writing.facts.details import QuotingKind, RecordDetail
+from daibiao.papers.reports.writing.facts.details import RESULT, QuotingKind, RecordDetail
 from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
 from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.facts.queries import Rows
@@ -38,6 +38,7 @@ from daibiao.papers.reports.writing.stories.repeats import RepeatFinder
 from daibiao.papers.reports.writing.stories.sources import (
     StorySource,
     is_result_in_doubt,
+    result_in_remark,
     sources_of,
 )
 from daibiao.papers.reports.writing.stories.story import (
@@ -57,6 +58,7 @@ from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.secrecy import NO_SUMMARY
 from daibiao.records.matters.topics import propose_topic
 from daibiao.text.prose.lexicon.vocabulary import Names
+from daibiao.text.prose.quantities.amounts import find_amounts
 
 MAX_CANDIDATES = 60  # the weightiest of a kind; cases are chosen among them
 MAX_MATTERS_READ = 1000  # whether a matter was solved is read from its texts, not in a query
@@ -448,6 +450,26 @@ class ReportFacts:
         """Whether the record has follow-up tasks that were handed over in the period."""
         return "handed" in KINDS[record.kind].details and bool(self.words(record, "handed"))
 
+    def result_of(self, record: CitableRecord) -> Chip | None:
+        """Return the result in the remark of an event or a project, if a paper may add it."""
+        has_result = RESULT in KINDS[record.kind].details and not self.scope.register_slug
+        return self.cite(record, RESULT) if has_result else None
+
+    def has_remarked_result(self, record: CitableRecord) -> bool:
+        """Whether the record's sentence would tell a result from its remark."""
+        if "story_result" not in KINDS[record.kind].details:
+            return self.result_of(record) is not None
+        result = result_in_remark(record.row, self.scope.cut_off)
+        return bool(result) and self.story(record)["result"] == result
+
+    def _is_result_said(self, record: CitableRecord, result: str) -> bool:
+        """Whether the clerk's own account of the record has these words, or all their amounts."""
+        note = self.notes.get(record.address)
+        told = [note.outcome, note.passage] if note else []
+        account = "。".join([*told, getattr(record.row, "outcome", "")])
+        amounts, said = ({(a.value, a.unit) for a in find_amounts(t)} for t in (result, account))
+        return result in account or (bool(amounts) and amounts <= said)
+
     def case_key(self, record: CitableRecord) -> str:
         """Return a key such as `opinions:12` that stays the same when the town joins a county."""
         slug, key = record.address
@@ -633,6 +655,9 @@ class ReportFacts:
             if is_private and not detail.part:
                 self.withheld.setdefault(record, []).append(words)
             is_said = detail.unless_in and words in self.story(record)[detail.unless_in]
+            if name == RESULT and words:
+                is_private |= self.only_confirmed and self._is_unread(record, name, words)
+                is_said = self._is_result_said(record, words)
             self._words[record, name] = "" if is_private or is_said else words
         return self._words[record, name]
 

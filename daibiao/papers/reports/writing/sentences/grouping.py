@@ -38,6 +38,8 @@ def _needs_own_sentence(event: CitableRecord, facts: ReportFacts) -> bool:
     """Whether an event is marked for the report or has more to quote than a topic and result."""
     if facts.is_starred(event) or facts.passage_of(event) or facts.has_follow_ups(event):
         return True
+    if facts.result_of(event):
+        return True
     note = facts.notes.get(event.address)
     parts = set(facts.story(CitableRecord(NOTE, note)).parts) if note else set()
     if facts.cite_note(event, "topic"):

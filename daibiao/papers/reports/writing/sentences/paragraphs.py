@@ -68,7 +68,8 @@ def rewrite_paragraph(
     """Return the paragraph regenerated from `recipe` and the current records.
 
     The clerk's sentences stay where they are, and those that the clerk changed or deleted are not
-    generated again. Without `may_grow`, no new sentence is added.
+    generated again. Without `may_grow`, no new sentence is added, unless it replaces or is a
+    stand-in such as the blank for a shortcoming.
     """
     current = slotted_sentences(paragraph)
     present = {slot for slot, _ in current}
@@ -76,7 +77,8 @@ def rewrite_paragraph(
     new = {s.slot: s.pieces for s in plan_sentences(recipe, facts) if s.slot not in overruled}
     # One that `continues` was parted from its beginning, which takes what is new.
     if recipe.continues or not may_grow:
-        new = {slot: pieces for slot, pieces in new.items() if slot in present}
+        turned = set() if recipe.continues else _turned_subjects(present - {OWN}, {*new})
+        new = {s: pieces for s, pieces in new.items() if s in present or subject_of(s) in turned}
     merged = [(slot, old if slot == OWN else new.get(slot, ())) for slot, old in current]
     at = len(merged)
     for slot in reversed(new):
@@ -90,6 +92,18 @@ def rewrite_paragraph(
     sentences = [*(_closed(pieces) for _, pieces in merged[:-1]), *(p for _, p in merged[-1:])]
     pieces = merge_text(chain(*sentences))
     return Paragraph(paragraph.kind, pieces, recipe.changed(written=tuple(written.items())))
+
+
+def _turned_subjects(before: set[str], now: set[str]) -> set[str]:
+    """Return the subjects that lose a sentence, and whose stand-in comes or goes with that."""
+    losing = {subject_of(slot) for slot in before - now}
+    return losing & {subject_of(slot) for slot in before ^ now if _is_stand_in(slot)}
+
+
+def _is_stand_in(slot: str) -> bool:
+    key, _, name = slot.partition(".")
+    pattern = subjects()[key].sentences.get(name) if key in subjects() else None
+    return pattern is not None and pattern.alone and pattern.frame
 
 
 def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> int:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from itertools import chain, islice
 
 from daibiao.lib.numerals import in_chinese
+from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
 from daibiao.papers.reports.writing.facts.kinds import KINDS
@@ -40,6 +41,9 @@ FOLLOW_UPS = "follow_up_course"  # the same for its follow-ups
 NEWS_STORY = "news_story"  # the subject and the kind of the stories that are no event
 RESULTS_OF_A_GROUP = {ParagraphLength.SHORT: 2, ParagraphLength.USUAL: 3, ParagraphLength.LONG: 5}
 MAX_SOURCES_TOLD = 2  # of one kind, where a paper would otherwise tell fewer cases
+# How many records of one kind are told for the result in their remark, beyond the usual cases.
+RESULTS_TOLD = {ParagraphLength.SHORT: 0, ParagraphLength.USUAL: 5}
+MAX_RESULTS_TOLD = 8
 
 
 @dataclass(frozen=True)
@@ -130,9 +134,10 @@ class _Planner:
         renderer = PatternRenderer(
             self.facts, self.recipe.length, case, self.cited, self.field, self.emphases
         )
-        if case and self.facts.is_news(case):
-            # The result that the clerk chose follows, and would say the same number again.
-            result = self.facts.story(case)["result"]
+        remarked = self.facts.result_of(case) if case else None
+        if case and (remarked or self.facts.is_news(case)):
+            # The result follows, and would say the same number again.
+            result = f"{self.facts.story(case)['result']}。{remarked.text if remarked else ''}"
             said = {str(one.value) for one in find_quantities(result) if one.is_count}
             renderer.screen = lambda chip: None if chip.is_number and chip.text in said else chip
         return renderer
@@ -195,7 +200,7 @@ class _Planner:
         subject = slot.partition(".")[0]
         self._mark_told(record)
         pieces = self.render(pattern, record, self._turn_of(pattern, record, turn))
-        yield PlannedSentence(slot, pieces, record)
+        yield PlannedSentence(slot, _ending_in(pieces, self.facts.result_of(record)), record)
         if self._has_room_for_story(record) and not _quotes_story(pieces):
             yield from self._story(subject, record.address, turn=turn)
         if not self.facts.scope.register_slug and self.facts.has_follow_ups(record):
@@ -247,6 +252,7 @@ class _Planner:
         if not (self.is_spoken and (pattern.joined if is_bare else pattern.together)):
             return []
         free = (r for r in chosen if not (self.facts.is_starred(r) or self.facts.story(r)[WHOLE]))
+        free = (record for record in free if not self.facts.result_of(record))
         alike = [record for record in free if bool(self._brief(pattern, record)) != is_bare]
         if is_bare:
             alike = [one for one in alike if _first_filled(self._of_group([one]), pattern.joined)]
@@ -371,6 +377,9 @@ class _Planner:
             usual = max(usual, len(free))
         if recipe.length >= ParagraphLength.USUAL and not self.facts.scope.register_slug:
             usual = max(usual, min(sum(map(self.facts.has_follow_ups, free)), MAX_SOURCES_TOLD))
+        if pattern.cases[-1] and self.facts.scope.town and not self.facts.scope.register_slug:
+            most = RESULTS_TOLD.get(recipe.length, MAX_RESULTS_TOLD)
+            usual = max(usual, min(sum(map(self._has_result, free)), most))
         if pattern.news and not self.facts.scope.is_several_years:
             usual, ranked = len(free), chain(starred, retained, fresh, skipped)
         else:
@@ -379,6 +388,11 @@ class _Planner:
         count = max(usual, len(starred) if self.facts.scope.town else 0)
         renderable = (record for record in ranked if self.render(pattern, record))
         return [*islice(renderable, count), *(r for r in pinned if self.render(pattern, r))]
+
+    def _has_result(self, record: CitableRecord) -> bool:
+        note = self.facts.notes.get(record.address)
+        is_noted = note is not None and bool(note.outcome) and record.address[0] not in MATTERS
+        return is_noted or self.facts.has_remarked_result(record)
 
     def _without_namesakes(
         self, ranked: Iterable[CitableRecord], kept: list[CitableRecord]
@@ -437,6 +451,13 @@ def case_sentence(
     planner = _Planner(recipe, facts, [])
     planner.is_spoken = recipe.reader is Readership.HALL
     return planner.render(subjects()[key].sentences[name], record, _own_turn(record))
+
+
+def _ending_in(sentence: Pieces, result: Chip | None) -> Pieces:
+    """Return the sentence with the result as its last clause."""
+    if result is None or not sentence or not isinstance(end := sentence[-1], str):
+        return sentence
+    return (*sentence[:-1], end.removesuffix("。") + "，", result, "。")
 
 
 def _single_slots(slots: Iterable[str]) -> Iterator[str]:

@@ -294,6 +294,8 @@ class PatternRenderer:
         records = [r for r in records if not self.field or facts.field_of(r) == self.field]
         if detail == "topic" or kind == "report_meeting":  # the patterns for news tell those
             records = [record for record in records if not facts.is_news(record)]
+        if detail == "topic" and only_new and "deed" in KINDS[kind].details:
+            records = [record for record in records if not facts.words(record, "deed")]  # no noun
         if detail not in KINDS[kind].details:
             raise KeyError(detail)
         earlier = [r for r in records if only_new and r.address in self.cited]

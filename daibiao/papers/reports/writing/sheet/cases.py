@@ -3,7 +3,7 @@
 Values go as they are, and so do the titles of public things. All other words of a record are its
 case, and so is a title that has a possible name or may be about one person. Each detail declares
 which it is (`facts/details.py`). What a closed matter's remark says was done goes unasked too, with
-its title, if neither may be about a person.
+its title, if neither may be about a person, and so does the result in the remark of public work.
 """
 
 from collections.abc import Collection
@@ -18,7 +18,8 @@ from daibiao.papers.reports.check_results import DIGEST_LENGTH
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.details import QuotingKind
+from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.writing.facts.details import RESULT, QuotingKind
 from daibiao.papers.reports.writing.facts.kinds import KINDS
 from daibiao.papers.reports.writing.facts.store import NOTE, CitableRecord, quoting_of
 from daibiao.papers.reports.writing.sheet.cleared_news import (
@@ -231,6 +232,8 @@ class QuotedLines:
 
     def _if_public(self, record: CitableRecord, topics: Collection[str], chip: Chip) -> Chip | None:
         quoting = self.quoting(record, chip)
+        if chip.code == Citation(record.kind, RESULT, self._facts.key(record)).code:
+            quoting = quoting if self._is_visit(record) else QuotingKind.TITLE
         if quoting is QuotingKind.CASE:
             return None
         if quoting is not QuotingKind.VALUE and not self.is_public_title(chip.text, record):

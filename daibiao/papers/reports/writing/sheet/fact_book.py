@@ -19,6 +19,7 @@ from daibiao.papers.reports.drafts.sentences import chips_of, plain_text
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
+from daibiao.papers.reports.writing.facts.details import RESULT
 from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
 from daibiao.papers.reports.writing.facts.scope import DEPUTY
 from daibiao.papers.reports.writing.facts.store import (
@@ -275,6 +276,8 @@ class FactBook:
             tuple(self._part(pattern, record, renderer) for pattern in patterns)
             for patterns in (wording.before, wording.after)
         )
+        if RESULT in KINDS[record.kind].details:
+            after += (self._part(f"结果：{{{RESULT}}}", record, renderer),)
         story = "。".join(self._story(record))
         if wording.reply and not (story or self.exposes(wording.reply)):
             reply = Chip(Citation(record.kind, "story_result", 0).code, wording.reply)
@@ -309,7 +312,8 @@ class FactBook:
         if record.kind == NOTE:
             return MatterWording(())
         kind = KINDS[record.kind]
-        return MatterWording((kind.label, *(f"{{{name}}}" for name in kind.details)))
+        names = (name for name in kind.details if name != RESULT)
+        return MatterWording((kind.label, *(f"{{{name}}}" for name in names)))
 
     def _part(self, pattern: str, record: CitableRecord, renderer: PatternRenderer) -> str:
         pieces = renderer.render(pattern.replace("{when}", f"{self.day_of(record)}，"))

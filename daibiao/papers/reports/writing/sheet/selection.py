@@ -162,7 +162,9 @@ class _Chooser:
         facts = self._facts
         is_told = many > 0 and kind != "appraisal"  # a list of units tells none of them
         chosen = [
-            r for r in records if facts.is_starred(r) or (is_told and r.address in self._told)
+            r
+            for r in records
+            if facts.is_starred(r) or (r.address in self._told and (is_told or facts.result_of(r)))
         ]
         chosen += [r for r in records if r not in chosen and self._has_news(r)]
         on_subject = (r for r in records if r not in chosen and self._bears_on_subject(r))

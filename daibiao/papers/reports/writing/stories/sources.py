@@ -7,7 +7,7 @@ from typing import Any
 from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.private_matters import is_private_matter
-from daibiao.office.parsing.finished_work import reports_only_finished_work
+from daibiao.office.parsing.finished_work import states_result
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from daibiao.records.matters.models.disputes import DisputeKind, Performed
 from daibiao.records.matters.models.opinion_choices import Result
@@ -15,7 +15,6 @@ from daibiao.records.matters.models.outcomes import Outcome
 from daibiao.records.matters.models.satisfaction import Satisfaction
 from daibiao.records.matters.models.suggestions import Fate, ResultClass
 from daibiao.records.matters.outcomes import outcome_of, round_on
-from daibiao.text.prose.quantities.amounts import find_amounts
 
 MIN_STATEMENT_LENGTH = 2
 MAX_STATEMENT_LENGTH = 50
@@ -24,11 +23,13 @@ INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
 # A colon opens a letter (尊敬的书记：) or a list.
 _INNER_STOP = lazy_re(r"[。！？!?；;：\n\r]|(?<!\d):")
 _REMARK_PARTS = lazy_re("[；;\n]")
-# Work that is still to come, and notes on the handling rather than on the thing itself.
-_NO_RESULT = lazy_re(
-    "[未没无不待拟将需]|计划|预计|争取|申报|[超逾延]期|催办|合并|重复|联名|附议|答复|办结"
+# Who came to an event is counted elsewhere, and its arrangements are nothing that came of it.
+_ABOUT_ARRANGEMENTS = lazy_re(
+    r"[应实]到|[出列缺]席|参[加会训与]|到[会场]|请假|带队|陪同|(?:接待|来访)\D{0,4}\d+[人名位]"
+    "|补[贴助录记登]|误工|经费|费用|[用就工作]餐|[用租]车|照片|签到|[归存]档|[上已]报|报送|简报|[学课小]时"
+    r"|改[期为到在]|推迟|取消|原定|笔误|[实应]为|第\S{1,3}[期批场组]|^\W*(?:共|约)?\d+余?\w{1,2}\W*$"
+    "|^已经?(?:完成|完工|竣工|结束|举[办行]|召开|开展|登记|核实)$"
 )
-_UNITS_OF_PROCEDURE = frozenset({"", "天", "年", "次", "号", "件", "名", "%"})
 _LAST_STOPS = "。！!；;，,. \u3000"
 
 
@@ -79,7 +80,19 @@ def result_in_remark(row: Any, until: date) -> str:
     if not (isinstance(row, Opinion | Suggestion) and row.remark and _is_closed(row, until)):
         return ""
     statements = map(as_statement, _REMARK_PARTS.split(row.remark))
-    return next(filter(_tells_of_work_done, statements), "")
+    return next(filter(states_result, statements), "")
+
+
+def result_of_work(remark: str) -> str:
+    """Return what the remark of an event or a project says came of it, or "".
+
+    Of 接待群众9人，当场解决问题2个 that is the second clause.
+    """
+    for statement in map(as_statement, _REMARK_PARTS.split(remark)):
+        clauses = (one for one in statement.split("，") if not _ABOUT_ARRANGEMENTS.search(one))
+        if states_result(result := "，".join(clauses)) and not is_private_matter(result):
+            return result
+    return ""
 
 
 def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
@@ -94,13 +107,6 @@ def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
         is_solved = is_concluded or matter.result_class == ResultClass.A
         is_closed = is_solved and matter.fate == Fate.ACCEPTED and not is_secret
     return is_closed and outcome_of(matter, until).outcome in {"", Outcome.DONE}
-
-
-def _tells_of_work_done(statement: str) -> bool:
-    if not statement or _NO_RESULT.search(statement):
-        return False
-    units = {amount.unit for amount in find_amounts(statement)}
-    return bool(units - _UNITS_OF_PROCEDURE) or reports_only_finished_work(statement)
 
 
 def is_result_in_doubt(row: Any, until: date) -> bool:
@@ -148,4 +154,5 @@ def _of_dispute(dispute: Dispute, until: date) -> list[StorySource]:
     is_broken = dispute.performed == Performed.BROKEN and (dispute.followed_up_on or until) <= until
     if dispute.settled_on is not None and dispute.settled_on <= until and not is_broken:
         sources.append(StorySource("result", "协议内容", dispute.agreement))
+        sources.append(StorySource("result", "备注", result_of_work(dispute.remark)))
     return sources
