@@ -44,6 +44,9 @@ MAX_SOURCES_TOLD = 2  # of one kind, where a paper would otherwise tell fewer ca
 # How many records of one kind are told for the result in their remark, beyond the usual cases.
 RESULTS_TOLD = {ParagraphLength.SHORT: 0, ParagraphLength.USUAL: 5}
 MAX_RESULTS_TOLD = 8
+# So many news items and noted results already fill a paper of the usual length.
+MANY_NOTES = 15
+RESULTS_BESIDE_MANY_NOTES = 2
 
 
 @dataclass(frozen=True)
@@ -379,6 +382,8 @@ class _Planner:
             usual = max(usual, min(sum(map(self.facts.has_follow_ups, free)), MAX_SOURCES_TOLD))
         if pattern.cases[-1] and self.facts.scope.town and not self.facts.scope.register_slug:
             most = RESULTS_TOLD.get(recipe.length, MAX_RESULTS_TOLD)
+            if recipe.length == ParagraphLength.USUAL and len(self.facts.notes) > MANY_NOTES:
+                most = RESULTS_BESIDE_MANY_NOTES
             usual = max(usual, min(sum(map(self._has_result, free)), most))
         if pattern.news and not self.facts.scope.is_several_years:
             usual, ranked = len(free), chain(starred, retained, fresh, skipped)

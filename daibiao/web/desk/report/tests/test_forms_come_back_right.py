@@ -86,6 +86,8 @@ def test_every_way_to_a_draft_shows_todays_rows(clerk: Client, town: Township, p
     page = upload(clerk, OPINIONS)
     make_confidential(opinion)
     assert PRIVATE not in client_of(Role.COUNTY, town).get(page.url + path).text
+    assert PRIVATE not in clerk.get(page.url + path).text
+    page.followed_pane()
     assert PRIVATE not in page.text
 
 
