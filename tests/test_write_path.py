@@ -71,9 +71,6 @@ WRITERS = {
     "papers/reports/filling/lists/following.py": (
         "the settings of a text's lists, whose write is logged"
     ),
-    "papers/reports/filling/lists/stored_sheets.py": (
-        "the period of a converted form, with its logged text"
-    ),
     "county/table_requests.py": "stores files of notices and returned tables, noted in the log",
     "county/township_list.py": "hands a listed township's rows to the one that joins, in that join",
     "county/circulars.py": "a notice to many townships and their receipts, noted in the log",

@@ -9,6 +9,7 @@ from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
 
+from daibiao.core.files.rules import FileKind
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.assistant.fact_sheets import form_of, has_fact_sheet
 from daibiao.papers.reports.assistant.returned_texts import is_as_drafted
@@ -18,7 +19,6 @@ from daibiao.papers.reports.editing.from_records.case_choice import takes_cases
 from daibiao.papers.reports.editing.from_records.news_piece import account_of, has_unanswered_masks
 from daibiao.papers.reports.export.word_files import (
     has_formulas,
-    own_ending,
     word_file_of,
 )
 from daibiao.papers.reports.following import PREVIEW_VERSIONS
@@ -55,6 +55,7 @@ def render_page(
     rows = [index for index, paragraph in enumerate(draft.paragraphs) if paragraph.kind == "row"]
     # The script draws the rest, as the reader scrolls.
     first_part = Draft(draft.paragraphs[: rows[FIRST_ROWS]]) if rows[FIRST_ROWS:] else draft
+    own_file = cache(partial(word_file_of, report))
     context = {
         "desk": desk,
         "report": report,
@@ -74,8 +75,8 @@ def render_page(
         "takes_sheet": form_of(report) is not None,
         "takes_cases": takes_cases(report),
         "is_as_drafted": partial(is_as_drafted, report),
-        "has_own_file": cache(lambda: word_file_of(report) is not None),
-        "is_workbook": cache(lambda: own_ending(report) == "xlsx"),
+        "has_own_file": lambda: own_file() is not None,
+        "is_workbook": lambda: (file := own_file()) is not None and file.kind == FileKind.SHEET,
         **_account_context(desk, report),
         **parts,
     }
