@@ -120,7 +120,7 @@
       const body = new FormData(form),
         { edits, unsaved } = this;
       body.set("draft", new Blob([unsaved.draft]));
-      body.set("base", withBase ? new Blob([unsaved.base]) : "");
+      body.set(withBase ? "base" : "holds_base", withBase ? new Blob([unsaved.base]) : "");
       backUp(unsaved);
       this.saveBy = 0;
       this.hasConflict = false;
@@ -134,8 +134,8 @@
         return this.failed("这份文稿已经删除，文字还在这一页上。", "恢复文稿", () =>
           this.undelete(),
         );
-      if (response.status === 409 && !withBase) return this.send({ withBase: true });
       const answer = await response.json();
+      if (answer.needsBase) return this.send({ withBase: true });
       this.hasConflict = response.status === 409;
       if (this.hasConflict) return this.failed(answer.why, "看两边的差别", () => this.compare());
       if (!response.ok) {

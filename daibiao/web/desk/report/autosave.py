@@ -107,6 +107,8 @@ def _write(request: HttpRequest, desk: Desk, report: Report, form: ReportTextFor
     edited = form.edited(current)
     draft = sent = edited.draft
     is_stale = form.cleaned_data["version"] != report.version
+    if is_stale and form.cleaned_data["holds_base"]:
+        return JsonResponse({"needsBase": True})
     if is_stale:
         base = form.base_draft(current)
         merged = merge_drafts(base, current, sent)

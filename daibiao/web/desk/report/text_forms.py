@@ -39,9 +39,11 @@ class ReportTextForm(VersionForm):
     """A report's whole text: JSON in `draft` from the editor, or plain `text` from a text box.
 
     `base` is the text of `version`, in the format of `draft`. Without it nothing can be merged.
+    The editor `holds_base` until it is asked for that.
     """
 
     base = forms.CharField(required=False, widget=TreeInput)
+    holds_base = PresenceField()
     draft = forms.CharField(required=False, widget=TreeInput)
     text = forms.CharField(label="正文", required=False, strip=False)
 

@@ -35,6 +35,8 @@ def stored() -> str:
 def test_the_later_save_gets_the_merged_text_back(clerk: Client, report: Report) -> None:
     url = f"/report/{report.pk}/text/"
     assert not clerk.post(url, edited(report, 学习="培训"), headers=JSON).json()["merged"]
+    without_base = edited(report, 阵地="站点") | {"base": "", "holds_base": ""}
+    assert clerk.post(url, without_base, headers=JSON).json() == {"needsBase": True}
     answer = clerk.post(url, edited(report, 阵地="站点"), headers=JSON).json()
     assert answer["merged"]
     assert answer["document"] == tree_of(draft_of_report(Report.objects.get()))
