@@ -94,7 +94,9 @@ def test_what_was_done_comes_first_and_no_promise_or_secret_is_offered(
     assert form_for(page, opinions["hardship"]).typed == "7月，柳湾村群众反映"
     assert '<mark class="hint" title="可能是姓名">刘大奎</mark>' in page.text
     ticked = [form.case.record.row for form in page.context["cases"] if form["keep"].value()]
-    assert ticked == [opinions[name] for name in ("lamps", "hardship")]  # the draft tells these
+    text = text_of(page.context["report"])
+    assert ticked == [opinions["lamps"]]
+    assert ("灯头" in text, "瘫痪" in text, "看病" in text) == (True, False, False)
 
 
 def test_the_speech_tells_the_sentences_that_she_saw_and_no_other_matter(
