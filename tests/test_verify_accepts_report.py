@@ -102,7 +102,9 @@ def test_verify_accepts_what_report_writes(town: Township, subject: str, period:
     scope = scope_named_by(f"{head}\n{lead_in}依法履职。", town)
     assert (scope.subject.kind if scope.subject else "town") == subject
     assert scope.is_several_years is (period == "term")
-    counted = random.choices(counted_wordings(scope), k=SENTENCES_IN_A_PAPER)
+    with_values = counted_wordings(scope)  # the deputy has no record in the third quarter
+    assert with_values or (subject, period) == ("deputy", "q3")
+    counted = random.choices(with_values, k=SENTENCES_IN_A_PAPER) if with_values else []
     for code, _ in counted[::2] if period == "term" else ():
         if adds_up_by_year(require_figure(code)):
             state_total(town=town.pk, code=code, days=YEAR_BEFORE, value=Decimal(3), by=OPERATOR)
