@@ -199,3 +199,36 @@ def test_spans_that_would_cover_millions_of_places_are_refused() -> None:
     rows = [{"type": "table_row", "content": [cell]}] * 2000
     with pytest.raises(NoDraft, match="太长"):
         sent({"type": "doc", "content": [{"type": "table", "content": rows}]})
+
+
+def test_a_field_spans_a_chip_and_its_unit_but_never_two_cells_or_lines() -> None:
+    text = "收到【3#opinions.open】条意见。\n甲\t乙"
+    assert marked_words(marked(text, "3条", blank="XX")) == ["到3条"]
+    assert (
+        marked(text, "。\n甲", blank="XX").fields == marked(text, "甲\t乙", blank="XX").fields == ()
+    )
+    assert dump_document(Document(draft_of("甲")))["content"][0]["content"] == [
+        {"type": "text", "text": "甲"}
+    ]
+
+
+def test_a_field_that_was_pasted_twice_is_two_fields() -> None:
+    document = marked("收到12条。", "12", blank="XX")
+    tree = dump_document(document)
+    tree["content"] *= 2
+    edited = sent(tree)
+    assert marked_words(document.with_text(edited.draft, edited.fields)) == ["到12", "到12"]
+
+
+def test_a_field_moves_with_its_line_and_new_places_leave_the_links() -> None:
+    document = marked("甲乙丙\n收到12条\n丁戊己\n庚辛壬", "12", is_left=True)
+    moved = document.with_text(draft_of("甲乙丙\n丁戊己\n庚辛壬\n收到12条"))
+    assert marked_words(moved) == ["到12"]
+    held = TemplatePlace(0, 1, is_held=True)
+    changed = moved.with_links([ValueLink(14, 16, "a.2", CLERKS)]).with_places([held, held])
+    assert (changed.places, changed.held_starts, changed.links) == ([held], {0}, {"a.2": CLERKS})
+
+
+def test_a_note_on_a_deleted_first_paragraph_stays_at_the_top() -> None:
+    document = Document(draft_of("开头的话\n题目\n结尾"), (), (MarginNote("comment", "a", 0, ""),))
+    assert document.with_text(draft_of("题目\n结尾")).notes[0].paragraph == 0
