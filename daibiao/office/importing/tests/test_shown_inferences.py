@@ -9,7 +9,7 @@ from daibiao.lib.date_text import format_month_day
 from daibiao.office.importing.tests.clerk import Clerk, questions
 from daibiao.office.parsing.finished_work import is_only_a_result
 from daibiao.records.events.models import Event
-from daibiao.records.matters.models import Opinion
+from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support import desk
 
 
@@ -44,3 +44,12 @@ def test_a_part_of_a_month_is_shown_as_the_month(clerk: Clerk) -> None:
         for one in Event.objects.order_by("held_on")
     )
     assert ([*map(format_month_day, days)], questions(verdict)) == (["5月", "10月", "12月"], [])
+
+
+@pytest.mark.slow
+def test_a_matter_received_in_a_part_of_a_month_gets_no_day(clerk: Clerk) -> None:
+    clerk.load(clerk.file("代表名册", "姓名,性别,代表层级", "韩立新,男,镇代表"))
+    rows = ("2025年6月中旬,韩立新,关于修路的建议", "2025年7月底,韩立新,关于修桥的建议")
+    clerk.load(clerk.file("代表建议登记表", "提出日期,领衔代表,建议标题", *rows))
+    days = (one.received_on for one in Suggestion.objects.order_by("received_on"))
+    assert [*map(format_month_day, days)] == ["6月", "7月"]
