@@ -76,7 +76,7 @@ def _set_field(entry: RegisterRow, owner: Any, field: Any, value: Any) -> None:
     is_own_day = entry.register.day.endswith(field.name)
     if isinstance(owner, Row):
         if isinstance(value, Month) and not (is_own_day and hasattr(owner, "month_only")):
-            setattr(owner, field.name, as_month_only(value))
+            setattr(owner, field.name, as_month_only(value, field.name))
         vars(owner).update(owner.precision_marks())
     if is_own_day:
         _set_date_extent(entry, owner, value)

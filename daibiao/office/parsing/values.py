@@ -58,10 +58,14 @@ def day_in(month: Month) -> dt.date:
     return month.first.replace(day=PARTS_OF_A_MONTH.get(month.part, 1))
 
 
-def as_month_only(month: Month) -> dt.date:
-    """Return `day_in(month)`, marked as standing for the month where that is the 1st."""
+def as_month_only(month: Month, field: str) -> dt.date:
+    """Return the date to store in a field: its month, since 中旬 or 月底 names no day.
+
+    A deadline or an end keeps its part of the month, or it would move up to the 1st.
+    """
     day = day_in(month)
-    return MonthOnly(day.year, day.month, 1) if day.day == 1 else day
+    is_end = field in {"due_on", "perform_by", "ended_on"} or field.endswith("until")
+    return day if is_end and day.day != 1 else MonthOnly(day.year, day.month, 1)
 
 
 def same(value: Any) -> Any:

@@ -4,10 +4,11 @@ from datetime import date
 
 import pytest
 
-from daibiao.lib.date_ranges import day_as_known
+from daibiao.lib.date_ranges import Month, day_as_known
 from daibiao.lib.date_text import format_month_day
 from daibiao.office.importing.tests.clerk import Clerk, questions
 from daibiao.office.parsing.finished_work import is_only_a_result
+from daibiao.office.parsing.values import as_month_only
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support import desk
@@ -53,3 +54,17 @@ def test_a_matter_received_in_a_part_of_a_month_gets_no_day(clerk: Clerk) -> Non
     clerk.load(clerk.file("代表建议登记表", "提出日期,领衔代表,建议标题", *rows))
     days = (one.received_on for one in Suggestion.objects.order_by("received_on"))
     assert [*map(format_month_day, days)] == ["6月", "7月"]
+
+
+@pytest.mark.parametrize(
+    ("field", "part", "shown"),
+    [
+        ("replied_on", "中旬", "6月"),
+        ("concluded_on", "底", "6月"),
+        ("due_on", "底", "6月30日"),
+        ("carried_until", "下旬", "6月21日"),
+        ("due_on", "", "6月"),
+    ],
+)
+def test_only_an_end_keeps_a_day_for_a_part_of_a_month(field: str, part: str, shown: str) -> None:
+    assert format_month_day(as_month_only(Month(2025, 6, part), field)) == shown

@@ -29,6 +29,7 @@ from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
+from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR
 from tests.support.every_column import MADE_BY_STEPS, fill_empty_tables, is_typed_text
 
@@ -49,8 +50,6 @@ PUBLIC_COLUMNS = frozenset(
 )
 # Titles that may be about one person.
 TOPICS = frozenset({"Suggestion.title", "Bill.title", "PartySupport.topic", "PresidiumTopic.text"})
-# Each of the demo's projects has only its result there, which is public: 加固河堤800米.
-RESULTS = "LivelihoodProject.remark"
 _MARK = re.compile("ㄅ[ㄆ-ㄩ]{3}")
 
 
@@ -75,10 +74,12 @@ def plant_marks(town: Township) -> dict[str, str]:
 def test_no_mark_of_any_column_leaves_unchosen_and_each_chosen_one_does() -> None:
     town = Township.objects.get(code="qingshan")
     fill_empty_tables(town, date(2025, 6, 1))
+    # A project's result is public, so its mark goes into a further statement of the remark.
+    LivelihoodProject.objects.update(remark=Concat("remark", Value("；另记")))
     columns = plant_marks(town)
 
     def private(*texts: str) -> set[str]:
-        found = {columns[mark] for one in texts for mark in _MARK.findall(one)} - {RESULTS}
+        found = {columns[mark] for one in texts for mark in _MARK.findall(one)}
         return {c for c in found if c in TOPICS or c.partition(".")[2] not in PUBLIC_COLUMNS}
 
     outside = OutgoingFilter(FactBook(ReportFacts(ReportScope(town, Period.year(2025)))))

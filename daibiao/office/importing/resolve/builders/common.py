@@ -12,7 +12,7 @@ from django.db.models.base import ModelState
 
 from daibiao.core.registers.rule_validation import derive
 from daibiao.core.registers.standing import Standing
-from daibiao.lib.date_ranges import Month, MonthOnly, YearOnly, is_month_only
+from daibiao.lib.date_ranges import Month, YearOnly, is_month_only
 from daibiao.lib.surnames import sounds_like_a_name
 from daibiao.office.importing.drafts.context import ImportContext
 from daibiao.office.importing.drafts.draft import LineAddress, RowDraft
@@ -113,10 +113,9 @@ def field_values(resolved: ResolvedLine, table: type[Model], prefix: str = "") -
     if months and "known_by_month" in _fields_of(table):
         if "month_only" in _fields_of(table):
             months.pop(day, None)
-        values |= {short: as_month_only(resolved.values[name]) for name, short in months.items()}
-        if day in months and months[day] == "received_on":  # 6月中旬 names no day of receipt
-            month = resolved.values[day]
-            values["received_on"] = MonthOnly(month.year, month.month, 1)
+        values |= {
+            short: as_month_only(resolved.values[name], short) for name, short in months.items()
+        }
         marked = sorted(short for short in months.values() if is_month_only(values[short]))
         values["known_by_month"] = " ".join(marked) or None
     if (

@@ -96,7 +96,7 @@ def _draft_household_rows(resolved: ResolvedLine) -> list[RowDraft]:
         values = {"household": household, "deputy": deputy, "beside": index > 0}
         since = resolved.get("since")
         values["since"] = (
-            as_month_only(since) if isinstance(since, Month) else resolved.day("since")
+            as_month_only(since, "since") if isinstance(since, Month) else resolved.day("since")
         )
         drafts.append(resolved.draft(new_row(Pairing, values)))
         resolved.context.in_charge.setdefault(
