@@ -30,10 +30,10 @@ from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_
 from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
+from daibiao.papers.reports.facts import recent
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.verification import verify_paper
 from daibiao.papers.reports.queries import load_draft_context
-from daibiao.papers.reports.writing.facts import recent
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town

@@ -20,7 +20,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.home_set import write_set, zip_files
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.walls.actions import Choice, print_wall
 from daibiao.papers.walls.queries import open_homes
 from daibiao.text.documents import board_pdf

@@ -30,11 +30,11 @@ from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.ops.schema_setup import make_tables
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.papers_for_each import set_for_each
 from daibiao.papers.reports.filling.verification import verify_paper
 from daibiao.papers.reports.tests.form_files import start_form
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from daibiao.text.documents import docx

@@ -15,7 +15,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.facts.scope import ReportScope
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 

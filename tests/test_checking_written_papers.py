@@ -17,10 +17,10 @@ from daibiao.core.places.queries import period_of
 from daibiao.ops.cli import main
 from daibiao.papers.reports.check_results import ProblemLevel, ValueVerdict
 from daibiao.papers.reports.drafts.draft import MARKS
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_paper, verify_text
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import an_account

@@ -15,10 +15,10 @@ from daibiao.county.models import Circular, Receipt
 from daibiao.county.table_requests import build_request_form, send_back
 from daibiao.lib.periods import Period
 from daibiao.office.importing.models import ImportBatch
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import MAX_CANDIDATES, ReportFacts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.material import save_note
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import MAX_CANDIDATES, ReportFacts
 from tests.permissions.county import a_matter_above, a_taken_file
 from tests.support.builders import (
     OPERATOR,

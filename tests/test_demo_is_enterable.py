@@ -38,7 +38,7 @@ WRITTEN_IN = {
         supervision.Inspection.filled
     """,
     "papers/reports/signing/publishing.py": "reports.Publication.published_on",
-    "papers/reports/writing/stories/story.py": """
+    "papers/reports/stories/story.py": """
         reports.RecordNote.outcome reports.RecordNote.proposals reports.RecordNote.situation
     """,
     "county/actions.py": "rollup.TownKey.secret rollup.Sender.township",

@@ -23,7 +23,7 @@ from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.write.undo import undo
 from daibiao.ops.checks.database import check_event_kinds, check_search_index
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.congress.models import AgendaItem, PresidiumMeeting
 from daibiao.records.events.models import Event

@@ -17,7 +17,7 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.figure_answers import count_asked, read_question
 from daibiao.papers.reports.filling.value_choices import MAX_TOTALS
 from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.totals.counting import counts_of
+from daibiao.papers.reports.totals.counting import counts_of
 from tests.test_paper_scope import town
 
 __all__ = ["town"]

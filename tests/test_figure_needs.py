@@ -17,7 +17,7 @@ from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counts, count, sum_values
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.records.catalogue import BY_SLUG
 
 pytestmark = [

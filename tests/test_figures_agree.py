@@ -12,9 +12,9 @@ from daibiao.core.people.models import Person, Role
 from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.uploads.renewing.compose import compose
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions

@@ -20,6 +20,9 @@ from daibiao.core.registers.actions import save
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import report as command
+from daibiao.papers.reports.facts.own_columns import own_columns
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.paper_scope import subjects_of
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
@@ -27,9 +30,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import retype
 from daibiao.papers.reports.tests.word_files import add_table, document_of
-from daibiao.papers.reports.writing.facts.own_columns import own_columns
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read

@@ -14,9 +14,9 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands import paste
 from daibiao.ops.parser import Parser
 from daibiao.papers.reports.check_results import ProblemLevel
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.events.models import Event
 from tests.support.builders import a_deputy, a_township, a_training, an_account
 from tests.support.forms import open_form

@@ -22,15 +22,15 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands import figures as command
 from daibiao.ops.parser import Parser
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.figure_answers import count_values
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import load_context, review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import drafted
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.walls.annual_poster import build_poster
 from daibiao.records.events.models import Event
 from daibiao.web.county.views import build_sheet

@@ -15,13 +15,13 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import filtered_code
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import value_key
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town

@@ -17,7 +17,7 @@ from daibiao.ops.backup.create import create_backup
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.assistant.second_readings import request_for_links
-from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.described import described_form
 from daibiao.records.catalogue import REGISTERS
 from tests.support.builders import OPERATOR

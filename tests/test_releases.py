@@ -56,8 +56,8 @@ from daibiao.papers.reports.models import (
 )
 from daibiao.papers.reports.queries import document_of, draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
+from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.congress.models import Candidate
 from daibiao.records.events.models import ON_LEAVE, Attendance, Event

@@ -14,10 +14,10 @@ from daibiao.ops.commands import rows
 from daibiao.ops.commands.figures import as_json
 from daibiao.ops.row_origins import find_origins
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support import truth
 from tests.support.shared_samples import SAMPLES
 from tests.support.towns import Imported

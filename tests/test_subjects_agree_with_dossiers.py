@@ -11,8 +11,8 @@ from daibiao.figures.subjects import KINDS_WITH_RECORD, Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.office.dossier import counts
 from daibiao.office.dossier.queries import dossiers_of, mandates_of_all
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.paper_scope import scope_of, subjects_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 pytestmark = pytest.mark.django_db
 YEAR = Period.year(2025)

@@ -13,7 +13,7 @@ from daibiao.office.importing.models import ImportBatch, LeftBook
 from daibiao.office.importing.queries import left_in
 from daibiao.office.importing.tests.clerk import Clerk
 from daibiao.office.importing.write.unwritten_rows import close
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.totals.counting import totals_of
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, some_opinions
 from tests.support.renewal import renew_text
 

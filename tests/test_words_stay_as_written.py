@@ -24,10 +24,10 @@ from daibiao.api.models import Scope
 from daibiao.core.places.models import Door, Home
 from daibiao.core.registers.actions import save
 from daibiao.lib.news_layout import widen_stops
+from daibiao.papers.reports.facts.material import save_story
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted
-from daibiao.papers.reports.writing.facts.material import save_story
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.submissions.models import Slip
 from daibiao.records.supervision.models import Inspection

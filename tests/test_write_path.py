@@ -61,9 +61,7 @@ WRITERS = {
         "freezes a report as an edition, noted in the log by its seal"
     ),
     "papers/reports/creation.py": "begins a report for whoever may write it, noted in the log",
-    "papers/reports/writing/facts/typed_values.py": (
-        "numbers of a report's text, whose write is logged"
-    ),
+    "papers/reports/facts/typed_values.py": ("numbers of a report's text, whose write is logged"),
     "papers/reports/editing/settling.py": "keeps which findings were read, noted in the log",
     "papers/reports/editing/storage.py": (
         "takes a report's version only once; the log notes the text"

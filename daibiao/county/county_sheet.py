@@ -20,8 +20,8 @@ from daibiao.county.sheet_items import SheetItem
 from daibiao.figures.basis import Basis
 from daibiao.figures.count import sum_values
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.totals.reported_totals import TotalOrigin
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.totals.reported_totals import TotalOrigin
 
 
 @dataclass(frozen=True)

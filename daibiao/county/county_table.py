@@ -17,8 +17,8 @@ from daibiao.figures.count import FigureResult, Value, rate, sum_values
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.counting import count_by_town
-from daibiao.papers.reports.writing.totals.reported_totals import (
+from daibiao.papers.reports.totals.counting import count_by_town
+from daibiao.papers.reports.totals.reported_totals import (
     NOTHING_REPORTED,
     ReportedTotals,
     TotalOrigin,

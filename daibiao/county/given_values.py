@@ -26,8 +26,8 @@ from daibiao.county.submitted_figures import SubmittedFigures, load_files_within
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import StatedFact
+from daibiao.papers.reports.totals.reported_totals import Key, ReportedTotals
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.totals.reported_totals import Key, ReportedTotals
 
 STATED_BY_COUNTY = "county."
 FILE = "上报文件"  # stands for the person who gave a value

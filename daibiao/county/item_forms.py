@@ -18,7 +18,7 @@ from daibiao.figures.count import FigureResult
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.totals.counting import totals_of
 
 
 def read_items(file: Enclosure | Returned) -> list[FormItem]:

@@ -33,7 +33,7 @@ from daibiao.lib.rows import cell_at
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.model import Sheet
 from daibiao.office.importing.layouts.tables.row_kinds import is_margin_line
-from daibiao.papers.reports.writing.totals.reported_totals import Key
+from daibiao.papers.reports.totals.reported_totals import Key
 
 MAX_ITEMS = 100
 PASTED = "粘贴的内容"

@@ -9,7 +9,7 @@ from daibiao.county.request_periods import name_with_year
 from daibiao.county.sheet_blocks import PASTED, BlockReader
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Kind
-from daibiao.papers.reports.writing.totals.reported_totals import Key
+from daibiao.papers.reports.totals.reported_totals import Key
 
 MIN_ALIKE = 3  # fewer values, or zeros, agree by chance
 

@@ -20,7 +20,7 @@ from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.cells import make_cell_reader, shown_columns
 from daibiao.office.exports.rounds import in_present_round, load_rounds
 from daibiao.office.exports.rows import namesakes, rows_of, stream
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.records.catalogue import REGISTERS
 from daibiao.records.catalogue.reader import OTHER_OFFICE, reader_of_register
 from daibiao.records.matters.anonymization import anonymize_text

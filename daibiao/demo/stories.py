@@ -10,9 +10,9 @@ from daibiao.core.registers.actions import save
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.events.models import EventKind
 from daibiao.records.supervision.models import Inspection

@@ -33,7 +33,7 @@ from daibiao.office.entries.roll_call import SubmittedRoll, save_roll
 from daibiao.office.entries.sign_up_chains import ChainMatch, remember_nicknames
 from daibiao.office.entries.sign_ups import record_chain, record_replies
 from daibiao.office.parsing.lookups.homes import HomeLookup
-from daibiao.papers.reports.writing.facts.material import note_of, refuse_private_words
+from daibiao.papers.reports.facts.material import note_of, refuse_private_words
 from daibiao.records.activities.event_types import EVENT_TYPES, REPORT
 from daibiao.records.activities.models.activities import Activity
 from daibiao.records.activities.models.bulletins import Bulletin

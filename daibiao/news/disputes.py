@@ -10,7 +10,7 @@ from daibiao.news.event_types import STORY_REGISTER
 from daibiao.news.proposal import read_text
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.register_row import RegisterRow
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 
 MAX_FACT_SENTENCES = 3
 

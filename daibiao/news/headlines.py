@@ -4,7 +4,7 @@ from daibiao.lib.event_titles import is_plain_topic
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.news.description import Description
 from daibiao.news.event_types import DISPUTE
-from daibiao.papers.reports.writing.facts import phrases
+from daibiao.papers.reports.facts import phrases
 from daibiao.records.activities.event_types import EVENT_TYPES, GROUP, OTHER, find_cues
 
 _PARTS = lazy_re(r"[\s—，：:！]+")

@@ -25,8 +25,8 @@ from daibiao.news.results import find_result
 from daibiao.office.entries.actions import InvalidForm
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.twins import tell_apart
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.records.activities.event_types import EVENT_TYPES, OTHER, REPORT
 
 SEPARATE = "是两次"

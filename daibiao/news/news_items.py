@@ -31,7 +31,7 @@ from daibiao.office.entries.attendance_counts import (
 )
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.register_row import RegisterRow, wrap_row
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.records.activities.models import Bulletin
 from daibiao.records.events.models import Event
 from daibiao.text.documents.errors import UnreadableDocument

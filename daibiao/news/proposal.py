@@ -28,8 +28,8 @@ from daibiao.news.source import Source, split_source
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.sign_up_chains import ChainMatch, MatchedChain
 from daibiao.office.parsing.defaults import propose_values
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.records.activities.event_types import (
     EVENT_TYPES,
     KIND_NAMES,

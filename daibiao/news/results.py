@@ -4,7 +4,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.news.own_news import as_result, may_be_copied, tells_of_plans
 from daibiao.news.proposal import Proposal
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.text.prose.quantities.amounts import find_amounts
 
 MAX_LENGTH = 80

@@ -5,7 +5,7 @@ from pathlib import PurePath
 
 from daibiao.news.findings import Finding
 from daibiao.news.source import Source
-from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
+from daibiao.papers.reports.facts.phrases import full_session_name, session_numbers
 from daibiao.records.activities.event_types import GROUP, OTHER, SESSION, find_cues
 
 MAX_TITLE_LENGTH = 200

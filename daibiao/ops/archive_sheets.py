@@ -23,8 +23,8 @@ from daibiao.office.entries.dating import list_dated_changes
 from daibiao.office.entries.register_row import wrap_row
 from daibiao.office.exports.rows import rows_of
 from daibiao.office.exports.sheet import ExportedSheet, ended_period, sheet_at_period_end, sheet_of
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.values import as_cell
-from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.catalogue import REGISTERS
 
 PERMANENT_FOLDER = "长期台账"

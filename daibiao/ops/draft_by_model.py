@@ -32,9 +32,9 @@ from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline

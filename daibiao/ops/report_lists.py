@@ -11,6 +11,7 @@ from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.ops.output import print_line, progress
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.list_rows import split_cells
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.choices import ShownColumn, ShownList
 from daibiao.papers.reports.filling.lists.notes import note_on
 from daibiao.papers.reports.filling.lists.reading import FoundList, heading_reader
@@ -18,7 +19,6 @@ from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import ListSettings
 from daibiao.papers.reports.filling.opened_form import OpenedForm
 from daibiao.papers.reports.values import MULTIPLES, as_json
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.file_changes import Spans
 
 _NO_COLUMN = "看不出这一列填台账的哪一栏"

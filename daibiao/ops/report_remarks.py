@@ -17,6 +17,7 @@ from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
@@ -24,7 +25,6 @@ from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.rule import Finding, Level
 from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH

@@ -10,6 +10,8 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.town_arguments import period_from_args
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
@@ -24,8 +26,6 @@ from daibiao.papers.reports.filling.paper_scope import (
 from daibiao.papers.reports.periods import ReportSpan
 from daibiao.papers.reports.queries import spans
 from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.outline import reviewed_years
 
 TERM = "term"

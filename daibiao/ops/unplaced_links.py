@@ -7,11 +7,11 @@ from typing import Any
 from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.tree import dump_document
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 
 def place_stored_links() -> None:

@@ -10,9 +10,9 @@ from playwright.sync_api import expect
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.uploads.renewing.compose import compose
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.congress.models import Session
 from daibiao.records.congress.queries import office_holders
 from daibiao.records.events.models import Event

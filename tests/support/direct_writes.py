@@ -17,7 +17,7 @@ SAVING = frozenset({"save", "save_base", "delete"})
 CACHES = {
     "daibiao.records.catalogue.reader": "_hidden",
     "daibiao.figures.count_cache": "_results",
-    "daibiao.papers.reports.writing.facts.recent": "_kept",
+    "daibiao.papers.reports.facts.recent": "_kept",
 }
 
 

@@ -2,10 +2,10 @@
 
 from daibiao.core.places.models import County, Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 
 def renew_text(

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.lib.name_finder import NameFinder, without_spaces
-from daibiao.papers.reports.writing.stories.hints import introduced_names, tagged_names
+from daibiao.papers.reports.stories.hints import introduced_names, tagged_names
 
 
 @dataclass

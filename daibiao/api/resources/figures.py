@@ -21,7 +21,7 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
 from daibiao.ops.row_origins import find_origins
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader
 
 router = Router(tags=["figures"])

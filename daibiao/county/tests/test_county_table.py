@@ -17,9 +17,9 @@ from daibiao.figures.count import count
 from daibiao.figures.figure import Kind, RollUp
 from daibiao.figures.tests.generated_facts import Fact, books, store_facts
 from daibiao.figures.tests.office import YEAR, Office, an_office
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.records.matters.models import Dispute, Opinion
 from tests.support.builders import OPERATOR
 

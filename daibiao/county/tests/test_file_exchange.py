@@ -23,7 +23,7 @@ from daibiao.county.tests.files import YEAR, a_handed_up, members_of, taken, tru
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.counting import counts_of, values_by_town
+from daibiao.papers.reports.totals.counting import counts_of, values_by_town
 from daibiao.records.activities.models.trainings import REGISTER as TRAININGS
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import (

@@ -18,14 +18,14 @@ from daibiao.figures.count import count
 from daibiao.figures.input_columns import OCCASIONAL_FIELDS, input_columns
 from daibiao.figures.needs import UNDECLARED
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import StatedFact
 from daibiao.papers.reports.queries import load_context, review_of
 from daibiao.papers.reports.tests.drafting import drafted
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.uploads.renewing.compose import compose
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.activities.models import Training
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion

@@ -9,7 +9,7 @@ from daibiao.core.registers.author import Author
 from daibiao.news.disputes import dispute_texts
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.entries.register_row import wrap_row
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.records.activities.models import Bulletin
 from tests.support.builders import a_deputy, a_township
 

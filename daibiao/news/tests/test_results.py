@@ -8,9 +8,9 @@ from daibiao.lib.periods import Period
 from daibiao.news.proposal import Proposal, read_text
 from daibiao.news.results import find_result
 from daibiao.office.entries.lookups import TownLookups
-from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from tests.support.builders import a_deputy, a_township
 
 LEAD = "镇人大视察农田建设\n4月15日，镇人大组织15名代表视察了1200亩农田。"

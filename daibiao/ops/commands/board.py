@@ -15,7 +15,7 @@ from daibiao.ops.parser import parse_year
 from daibiao.ops.town_arguments import find_town
 from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.home_set import write_set, zip_files
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.walls.actions import Choice, print_wall
 from daibiao.papers.walls.queries import home_named
 from daibiao.text.documents import board_pdf

@@ -26,10 +26,10 @@ from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.export.exporting import export, writer_for
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import STATED, ReportFacts
 from daibiao.papers.reports.queries import load_draft_context
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import STATED, ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form, is_described

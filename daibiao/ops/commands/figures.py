@@ -16,7 +16,7 @@ from daibiao.office.importing.queries import UnwrittenWork, left_in
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.text_table import align_columns
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 
 NONE = "—"
 RIGHT = frozenset({2})

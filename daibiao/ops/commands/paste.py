@@ -24,8 +24,8 @@ from daibiao.ops.error_messages import describe_error
 from daibiao.ops.output import print_json, print_line
 from daibiao.ops.parser import parse_day
 from daibiao.ops.town_arguments import find_town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.records.activities.models.trainings import TrainingCategory
 from daibiao.records.catalogue import BY_SLUG

@@ -9,9 +9,9 @@ from daibiao.ops.commands import proofread as without_town
 from daibiao.ops.scope_options import choose_scope
 from daibiao.ops.town_arguments import find_town
 from daibiao.papers.reports.check_results import VerdictCounts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.reader import parse_document
 from daibiao.text.prose.document import parse
 

@@ -39,6 +39,7 @@ from daibiao.papers.reports.export.exporting import export, writer_for
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.rows import with_own_rows
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
@@ -70,7 +71,6 @@ from daibiao.papers.reports.uploads.reader import (
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import as_json
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.documents.file_changes import Spans
 from daibiao.text.documents.paper import Paper

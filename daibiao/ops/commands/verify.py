@@ -19,9 +19,9 @@ from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.scope_options import add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.uploads.reader import read_uploaded_report
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.document import parse
 
 

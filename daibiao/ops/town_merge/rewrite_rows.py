@@ -16,7 +16,7 @@ from django.db import models
 from daibiao.lib.nested_texts import map_texts
 from daibiao.ops.backup.tables import Table, all_models, columns_of
 from daibiao.ops.stored_keys import DECLARED, Holds, Keys, label_of
-from daibiao.papers.reports.writing.facts.citations import Citation
+from daibiao.papers.reports.facts.citations import Citation
 
 StoredRow = dict[str, Any]  # one row by its columns
 THIRD_PARTY_PREFIXES = ("django_", "auth_", "axes_", "otp_static_")

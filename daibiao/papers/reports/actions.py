@@ -44,6 +44,8 @@ from daibiao.papers.reports.editing.storage import (
     write_keeping_links,
 )
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
@@ -57,8 +59,6 @@ from daibiao.papers.reports.queries import (
 )
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import FigureValue, format_for_slot
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sentences.catalogue import subjects

@@ -34,6 +34,9 @@ from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_ev
 from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.export.word_files import read_word_file, word_file_of
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.settings import dump_lists
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form, with_period_in_title
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
@@ -47,9 +50,6 @@ from daibiao.papers.reports.uploads.renewing.compose import RenewalOptions, is_t
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.carry_over import carry_over
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form

@@ -31,8 +31,8 @@ from daibiao.papers.reports.reader.figure_search import (
     match_figures,
 )
 from daibiao.papers.reports.reader.times import span_of
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.text.prose.periods import NamedPeriod, read_period
 
 MAX_QUESTIONS = 20

@@ -34,6 +34,9 @@ from daibiao.papers.reports.editing.storage import (
     store_revised,
     write_draft,
 )
+from daibiao.papers.reports.facts.queries import confirmed
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import (
     find_list_drifts,
@@ -49,9 +52,6 @@ from daibiao.papers.reports.queries import (
 )
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
-from daibiao.papers.reports.writing.facts.queries import confirmed
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 _PROGRAM = Author(name="按台账自动更新", townships=None)
 _FOLLOWING = (

@@ -399,7 +399,7 @@ def _other_day_in(text: str, event: Event | None) -> str:
 class RecordNote(SealingModel):
     """The report material that the clerk keeps for one record (`book`, `row`).
 
-    `is_starred` marks the record for the report; see `writing/stories/story.py` for its problem,
+    `is_starred` marks the record for the report; see `stories/story.py` for its problem,
     action and result. `year` places a record that has no date. `material` is the text of a news
     item about it, printed only once a person has read it and set `is_material_bound`.
     `cleared_digest` hashes the material whose masked text the clerk has read, which serves as well.
@@ -514,7 +514,7 @@ class StatedFact(SealingModel):
     `code` is a figure's code, `event.<subject>`, `speech.<detail>`, `year.<question>` or
     `deputy.<key>.<question>`. A total of other days than a year or a half, or of a narrowed
     figure, has its `first` and `last` day. So has a number that was typed into a `report`, whose
-    code is `typed.<words>` (`writing/facts/typed_values.py`).
+    code is `typed.<words>` (`facts/typed_values.py`).
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)

@@ -39,6 +39,12 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
+from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
+from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts, is_prose
+from daibiao.papers.reports.facts.town_setting import held_sessions, town_setting
 from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.papers.reports.periods import ReportSpan, last_year_span, spans_of, term_span
@@ -52,12 +58,6 @@ from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.facts.counted_values import ConfirmedCodes, CountedValues
-from daibiao.papers.reports.writing.facts.name_check import resident_names, unrecorded_names
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts, is_prose
-from daibiao.papers.reports.writing.facts.town_setting import held_sessions, town_setting
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.text.proofreading.facts import HouseStyle

@@ -9,7 +9,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts
 from daibiao.lib.date_text import format_month_day
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.walls.queries import first_door
 from daibiao.text.documents.posters import Poster, Tile
 

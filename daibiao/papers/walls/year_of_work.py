@@ -14,10 +14,10 @@ from daibiao.figures.codes import AND, of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.stories.sources import result_in_remark, result_of_work
+from daibiao.papers.reports.stories.story import story_of
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
-from daibiao.papers.reports.writing.stories.sources import result_in_remark, result_of_work
-from daibiao.papers.reports.writing.stories.story import story_of
-from daibiao.papers.reports.writing.totals.counting import totals_of
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
 from daibiao.records.homes.membership import Member, members_during, serves_whole_office

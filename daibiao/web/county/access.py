@@ -21,7 +21,7 @@ from daibiao.county.queries import collections_of
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.periods import ReportSpan, month_spans, spans_of
-from daibiao.papers.reports.writing.totals.reporting_year import most_reported_year
+from daibiao.papers.reports.totals.reporting_year import most_reported_year
 from daibiao.web.identity import NoDesk, get_user_scope
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"

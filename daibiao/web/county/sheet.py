@@ -34,7 +34,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.model import UnreadableFile
 from daibiao.papers.reports.reader.figure_search import ask_figures
-from daibiao.papers.reports.writing.totals.reported_totals import Key
+from daibiao.papers.reports.totals.reported_totals import Key
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.county.views import MAX_TABLE_COLUMNS, find_group, home_context
 from daibiao.web.county.workbooks import lacking_lines, write_sheet

@@ -20,7 +20,7 @@ from daibiao.core.registers.register import Register
 from daibiao.core.registers.workflow import Step
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.web.desk.signed_figures import watch_signed_figures
 from daibiao.web.desk.usage import usage_key
 from daibiao.web.identity import NoDesk, get_user_scope, is_backup_manager

@@ -8,7 +8,7 @@ from django.urls import reverse
 from daibiao.figures.codes import require_figure
 from daibiao.figures.count import Value
 from daibiao.lib.date_text import format_day
-from daibiao.papers.reports.writing.totals.counting import counts_of
+from daibiao.papers.reports.totals.counting import counts_of
 from daibiao.web.desk.access import Desk
 
 CODES = ("funds.opening", "funds.appropriated", "funds.spent", "funds.balance")

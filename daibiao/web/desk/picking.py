@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.stories.hints import HintKind, PrivacyHint
-from daibiao.papers.reports.writing.stories.sources import StorySource
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.stories.hints import HintKind, PrivacyHint
+from daibiao.papers.reports.stories.sources import StorySource
 from daibiao.text.prose.segmentation import STATEMENT
 
 HINT_TITLES = {

@@ -22,9 +22,9 @@ from daibiao.figures.count import FigureResult
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import MonthValue, by_months, by_part
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.totals.counting import totals_of
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
-from daibiao.papers.reports.writing.totals.counting import totals_of
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models.opinions import REGISTER as OPINIONS
 from daibiao.records.matters.selectors import published_suggestions, suggestions_awaiting_reply

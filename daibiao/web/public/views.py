@@ -23,6 +23,7 @@ from daibiao.figures.count import count
 from daibiao.figures.measure import Number
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Publication
 from daibiao.papers.reports.signing.confidential import edition_for_others
 from daibiao.papers.reports.signing.publishing import (
@@ -30,7 +31,6 @@ from daibiao.papers.reports.signing.publishing import (
     published_reports,
     text_of_edition,
 )
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.papers.walls.deputies import list_deputies

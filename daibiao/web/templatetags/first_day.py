@@ -11,8 +11,8 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.news.models import ItemState, NewsItem
 from daibiao.ops.one_time_urls import is_empty
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.reports.writing.outlines import main_form
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.records.homes.queries import proposed_items
 from daibiao.web.desk.onboarding import HIDDEN_COOKIE, get_progress
 

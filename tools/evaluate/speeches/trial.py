@@ -15,7 +15,7 @@ from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.period_records import PeriodRecords
-from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.answer import read_answer
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry

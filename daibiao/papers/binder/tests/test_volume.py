@@ -23,7 +23,7 @@ from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.stories.story import set_parts
+from daibiao.papers.reports.stories.story import set_parts
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.activities.models.activities import REPORT_MEETING
 from daibiao.records.events.models import Attendance, Event, Presence

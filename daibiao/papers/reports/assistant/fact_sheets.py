@@ -20,11 +20,11 @@ from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper, draft_paper
 from daibiao.papers.reports.editing.storage import store_fields
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.models import UNSORTED_NEWS, FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import described_form, is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline

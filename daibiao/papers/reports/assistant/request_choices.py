@@ -14,8 +14,8 @@ from daibiao.papers.reports.assistant.fact_sheets import (
     describe_again,
     make_sheet,
 )
+from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
-from daibiao.papers.reports.writing.facts.material import save_note
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,

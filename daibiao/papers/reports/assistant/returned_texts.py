@@ -59,11 +59,11 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report, WordExport
 from daibiao.papers.reports.queries import document_of, draft_of_report, dress_of
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.headings import kinds_within, with_headings_below_parts
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked

@@ -29,12 +29,12 @@ from daibiao.papers.reports.editing.storage import (
     UndoableAction,
     store_filled,
 )
+from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.links import merge_links
 from daibiao.papers.reports.models import Report, SecondReading
 from daibiao.papers.reports.queries import document_of, draft_of_report
-from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 
 def request_for_links(

@@ -6,8 +6,8 @@ from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.checking.fact_index import RecordedValue
 from daibiao.papers.reports.checking.mentions import ValueMention
+from daibiao.papers.reports.facts.details import MYRIAD
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.details import MYRIAD
 from daibiao.text.prose.quantities.amounts import Amount, Bound
 
 MAX_QUOTED_CHARS = 30

@@ -7,7 +7,7 @@ from daibiao.core.registers.rules import describe_excess
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import ProblemCause, ProblemLevel, SentenceProblem
 from daibiao.papers.reports.checking.mentions import ValueMention
-from daibiao.papers.reports.writing.facts.scope import ReportScope
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.text.prose.quantities.amounts import Bound
 
 _ATTENDING = lazy_re("(?:[镇乡]级?)?(?:人大)?代表(?:参加|出席|到会|参训|参会)")

@@ -20,7 +20,7 @@ from daibiao.papers.reports.check_results import (
 from daibiao.papers.reports.checking.agreement import MAX_QUOTED_CHARS
 from daibiao.papers.reports.checking.stock_wording import is_stock, stock_words
 from daibiao.papers.reports.drafts.evidence.effects import added_effects
-from daibiao.papers.reports.writing.facts.phrases import tells_event
+from daibiao.papers.reports.facts.phrases import tells_event
 from daibiao.text.prose.clauses import CLAUSE, FILLER, character_pairs
 from daibiao.text.prose.segmentation import segment
 

@@ -85,7 +85,7 @@ class Chip:
 
     @property
     def cites_record(self) -> bool:
-        """Whether the chip quotes a record (`writing/facts/citations.py`) rather than a figure."""
+        """Whether the chip quotes a record (`facts/citations.py`) rather than a figure."""
         return self.code.startswith(RECORD_PREFIX)
 
     @property

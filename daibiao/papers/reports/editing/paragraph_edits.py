@@ -12,11 +12,11 @@ from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecip
 from daibiao.papers.reports.drafts.rounding import with_forms_of
 from daibiao.papers.reports.drafts.sentences import opens_item
 from daibiao.papers.reports.editing.storage import DraftConflict, UndoableAction, write_draft
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, outline
 from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, on_whole_paragraphs
 from daibiao.papers.reports.writing.outlines.composer import (

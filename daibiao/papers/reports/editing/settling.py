@@ -9,10 +9,10 @@ from daibiao.papers.reports.drafts.margin_notes import NoteKind
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
 from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.storage import log_report_event
+from daibiao.papers.reports.facts.material import confirm_stories
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.writing.facts.material import confirm_stories
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_FINDING_CHARS = 300
 OWN_STATEMENT = "本人陈述，没有台账记录"

@@ -30,12 +30,12 @@ from daibiao.papers.reports.drafts.sentence_notes import sentence_notes_after
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.export.pictures import picture_files
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import valid_citation
+from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report, load_report_context
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import valid_citation
-from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 MAX_NAME_CHARS = 100
 

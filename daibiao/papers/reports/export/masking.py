@@ -14,8 +14,8 @@ from daibiao.papers.reports.drafts.draft import (
     read_line,
 )
 from daibiao.papers.reports.drafts.list_rows import is_list_code
+from daibiao.papers.reports.facts.store import names_person
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit, apply_edits
-from daibiao.papers.reports.writing.facts.store import names_person
 from daibiao.text.prose.quantities.slots import find_slots
 
 MASK = "XX"

@@ -9,6 +9,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.fields import TemplatePlace
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
@@ -21,8 +23,6 @@ from daibiao.papers.reports.filling.template_blanks import (
 )
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
-from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, figures_countable_for
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS
 
 Choices = list[tuple[str, str]]  # links with their labels
 _NOUNS = {

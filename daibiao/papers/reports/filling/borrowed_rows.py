@@ -19,12 +19,12 @@ from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.settling import dismiss
 from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
 from daibiao.papers.reports.export.templates import set_template_borrowed
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import borrowed_in
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.past_report import digest_of
 
 KEPT = "已看过，是本单位这段时间的事"

@@ -12,6 +12,8 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.export.templates import words_to_fill
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.lists.choices import (
     Choice,
     ChoiceGone,
@@ -28,8 +30,6 @@ from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
 from daibiao.papers.reports.reader.tables.time_headings import split_time
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import frame_of
 
 MAX_LINKED_CELLS = 200
 

@@ -9,6 +9,8 @@ from daibiao.figures.codes import figure_of, of_subject, subject_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
 from daibiao.figures.subjects import Subject
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.lists.columns import columns_for
 from daibiao.papers.reports.filling.lists.form_key import form_key, only_letters
 from daibiao.papers.reports.filling.lists.reading import FoundList, read_lists
@@ -29,8 +31,6 @@ from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form, split_time
 from daibiao.papers.reports.uploads.renewing.prior_bindings import ChosenFigure
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.prose.cells import Cell, cells_of, is_number
 
 CellKey = tuple[str, int, int]  # the label before it, its column, and how many such came before

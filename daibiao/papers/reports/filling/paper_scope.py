@@ -14,6 +14,8 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import NAME_KINDS, held_sessions
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.reader.session_names import (
     is_same_session,
@@ -22,8 +24,6 @@ from daibiao.papers.reports.reader.session_names import (
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells, kind_of
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.reader.town_names import load_town_names
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import NAME_KINDS, held_sessions
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names, Role, words_of
 from daibiao.text.prose.normalization.tidy import tidy_text

@@ -27,6 +27,11 @@ from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.editing.storage import store_fields, write_draft
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.own_columns import NAME, record_kind_of
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.rows import write_lists
 from daibiao.papers.reports.filling.lists.settings import ListSettings, load_lists
 from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
@@ -50,11 +55,6 @@ from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.own_columns import NAME, record_kind_of
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only so many columns
 CHARS_BEFORE = 10

@@ -7,12 +7,12 @@ from functools import cached_property
 from daibiao.figures.codes import figure_of, without_subject
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
-from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for
 
 
 class CountRanker:

@@ -14,6 +14,8 @@ from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_sentences
 from daibiao.papers.reports.drafts.template_places import replaced_values
+from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.queries import load_context, signed_texts
 from daibiao.papers.reports.uploads.renewing.compose import (
@@ -26,8 +28,6 @@ from daibiao.papers.reports.uploads.renewing.compose import (
     is_of_earlier_year,
 )
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
-from daibiao.papers.reports.writing.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 

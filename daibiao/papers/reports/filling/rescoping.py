@@ -32,6 +32,10 @@ from daibiao.papers.reports.editing.storage import (
     store_links,
     write_draft,
 )
+from daibiao.papers.reports.facts.own_columns import NAME, PHONE
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import follow_lists
 from daibiao.papers.reports.filling.paragraph_scope import (
     ParagraphScope,
@@ -45,19 +49,15 @@ from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import document_of, draft_of_report
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.own_columns import NAME, PHONE
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.totals.term_totals import (
+from daibiao.papers.reports.totals.term_totals import (
     NOTHING_ELSE,
     YearOfTotal,
     adds_up_by_year,
     statement_of,
     years_in,
 )
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.values import format_number
 
 _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代表之家"}
 

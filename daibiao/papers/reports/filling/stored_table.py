@@ -16,6 +16,10 @@ from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.drafts.template_places import earlier_words
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.filling.paragraph_scope import scopes_of
@@ -43,10 +47,6 @@ from daibiao.papers.reports.queries import (
     load_report_context,
     review_of,
 )
-from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_KEPT = 4  # tables, for one town and period
 _TABLES = "tables of values"

@@ -9,6 +9,16 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.own_columns import (
+    OwnColumn,
+    only_offered_columns,
+    own_columns,
+    record_kind_of,
+    rows_of,
+)
+from daibiao.papers.reports.facts.owner_codes import Owner
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
 from daibiao.papers.reports.filling.title_quarter import quarter_edits
 from daibiao.papers.reports.reader.tables.form_cells import (
@@ -21,16 +31,6 @@ from daibiao.papers.reports.reader.tables.form_cells import (
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.own_columns import (
-    OwnColumn,
-    only_offered_columns,
-    own_columns,
-    record_kind_of,
-    rows_of,
-)
-from daibiao.papers.reports.writing.facts.owner_codes import Owner
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 _LABEL_BEFORE = lazy_re(r"([\u4e00-\u9fff]{2,8})(?:[（(]盖?章[）)])?[：:]\s*$")

@@ -7,11 +7,11 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.value_table import ValueRow, value_rows
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import RememberedFigures, phrase_at
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText, UnfilledPlace
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 
 @dataclass(frozen=True)

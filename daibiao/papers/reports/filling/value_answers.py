@@ -19,6 +19,7 @@ from daibiao.papers.reports.editing.storage import (
     annotate,
     store_filled,
 )
+from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
@@ -28,7 +29,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
-from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 
 OPERAND = "="  # before a fact's key and its selector, in place of an offer's key
 

@@ -14,6 +14,9 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
+from daibiao.papers.reports.facts.owner_codes import code_for
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.figure_answers import AskedFigures, read_question
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.value_table import ValueOffer
@@ -22,9 +25,6 @@ from daibiao.papers.reports.reader.binding import link_to
 from daibiao.papers.reports.reader.label_counts import fits_unit
 from daibiao.papers.reports.reader.selection import RowSelection, in_days
 from daibiao.papers.reports.reader.session_names import is_same_session, sessions_named_in
-from daibiao.papers.reports.writing.facts.owner_codes import code_for
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.facts.town_setting import town_setting
 
 MAX_TOTALS = 5
 MAX_RECORDS = 3

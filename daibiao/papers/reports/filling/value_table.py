@@ -18,16 +18,16 @@ from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan,
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.review import OpenPlace
+from daibiao.papers.reports.facts.queries import current_term
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import town_setting
+from daibiao.papers.reports.facts.typed_values import TYPED
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.reader.phrases import ChoiceSource
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
-from daibiao.papers.reports.writing.facts.queries import current_term
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import town_setting
-from daibiao.papers.reports.writing.facts.typed_values import TYPED
 from daibiao.text.prose.periods import read_period
 from daibiao.text.prose.quantities.amounts import find_amounts
 

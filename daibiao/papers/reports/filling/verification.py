@@ -25,8 +25,8 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
 from daibiao.text.documents import docx

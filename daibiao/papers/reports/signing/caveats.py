@@ -18,16 +18,16 @@ from daibiao.papers.reports.drafts.findings import OUT_OF_DATE
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts, detail_of, valid_citation
 from daibiao.papers.reports.models import ApprovalStep, Report
 from daibiao.papers.reports.signing.approval import describe_approval
+from daibiao.papers.reports.stories.hints import HintKind
+from daibiao.papers.reports.totals.count_assessment import stated_totals
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts, detail_of, valid_citation
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.form import parts_in
-from daibiao.papers.reports.writing.stories.hints import HintKind
-from daibiao.papers.reports.writing.totals.count_assessment import stated_totals
 from daibiao.records.catalogue import REGISTERS
 from daibiao.text.prose.segmentation import SENTENCE
 

@@ -17,6 +17,9 @@ from daibiao.papers.reports.drafts.list_rows import (
     split_cells,
 )
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import NOTE, ReportFacts, valid_citation
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
@@ -25,9 +28,6 @@ from daibiao.papers.reports.filling.lists.settings import (
     rows_of_pages,
 )
 from daibiao.papers.reports.models import Edition, RecordNote, Report
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import NOTE, ReportFacts, valid_citation
 from daibiao.records.matters.models import Opinion, Suggestion
 
 WITHHELD = "（已保密）"

@@ -20,8 +20,8 @@ from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.models import Edition, towns_of
+from daibiao.papers.reports.totals.counting import chip_counts_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.totals.counting import chip_counts_of
 
 SEALED_FIELDS = (
     "number",

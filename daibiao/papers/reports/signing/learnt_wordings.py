@@ -9,6 +9,11 @@ from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.checking.linked_values import compare_linked
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.phrase_meanings import forget_phrase, remember_figure
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.links import LinkAuthor, Links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of
@@ -17,11 +22,6 @@ from daibiao.papers.reports.reader.earlier_numbers import is_total
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import ChoiceSource, phrases_of
 from daibiao.papers.reports.reader.wordings import OCCASIONS, SUBSETS
-from daibiao.papers.reports.writing.facts.phrase_meanings import forget_phrase, remember_figure
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.facts.town_setting import town_setting
 from daibiao.text.prose.document import parse
 
 

@@ -8,9 +8,9 @@ from django.db.models import Q, QuerySet
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.editing.storage import log_report_event
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, Publication
 from daibiao.papers.reports.signing.confidential import edition_for_others
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 

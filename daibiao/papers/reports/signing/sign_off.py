@@ -28,6 +28,9 @@ from daibiao.papers.reports.editing.settling import settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import kept_of, load_report_context, period_of, review_of
@@ -44,9 +47,6 @@ from daibiao.papers.reports.signing.editions import (
 from daibiao.papers.reports.signing.learnt_wordings import learn_wordings
 from daibiao.papers.reports.signing.signing_day import dated_on
 from daibiao.papers.reports.signing.typed_numbers import TypedNumber, numbers_needing_source
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 SIGNERS_LIMIT = "report.signers"
 MAX_NOTE_CHARS = 200

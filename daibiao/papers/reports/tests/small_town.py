@@ -11,8 +11,8 @@ from daibiao.core.people.models import Group, GroupRole, Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.congress.models import Session
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Suggestion

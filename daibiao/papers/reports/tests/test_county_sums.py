@@ -7,7 +7,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import NOT_RECORDED, PARTLY_RECORDED, assess
 from daibiao.figures.count import FigureResult
 from daibiao.figures.needs import Gap
-from daibiao.papers.reports.writing.totals.counting import _add_up
+from daibiao.papers.reports.totals.counting import _add_up
 
 COUNT, RATE = BY_CODE["training.sessions"], BY_CODE["suggestions.reply_rate"]
 

@@ -18,6 +18,9 @@ from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
 from daibiao.papers.reports.editing.paragraph_edits import NothingToDo
 from daibiao.papers.reports.export.masking import mask_draft
+from daibiao.papers.reports.facts.material import NamesResident, save_note
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -33,9 +36,6 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.material import NamesResident, save_note
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.sentences.paragraphs import unused_sentences
 from daibiao.records.congress.models import ElectionResult, FiscalLine, Inquiry

@@ -19,6 +19,8 @@ from daibiao.papers.reports.assistant.fact_sheets import (
 )
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, compare_pasted
 from daibiao.papers.reports.drafts.typed_text import from_page
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -41,8 +43,6 @@ from daibiao.papers.reports.tests.drafting import (
     retype,
     text_of,
 )
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
 from daibiao.papers.reports.writing.sheet import selection
 from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer

@@ -20,15 +20,15 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.paragraph_edits import NothingToDo, ParagraphDecision, decide
+from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import drafted
-from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.events.models import Event
 from daibiao.records.households.models import Household
 from daibiao.records.matters.models import Suggestion

@@ -9,6 +9,7 @@ from daibiao.core.people.models import Mandate
 from daibiao.core.places.models import District, Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.paper_scope import propose_subject, scope_of
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.reader.tables.card_names import card_names
@@ -24,7 +25,6 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
 

@@ -15,6 +15,7 @@ from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.export.templates import save_county_template
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.county_links import CountyTemplate
 from daibiao.papers.reports.filling.lists import cells
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
@@ -41,7 +42,6 @@ from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 from tests.support.county_forms import ENDINGS, build_form, spare_rows

@@ -14,12 +14,12 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.signing.overlap import shared_share
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
 from daibiao.papers.reports.writing.outlines.form import PaperOutline, parts_in
 from daibiao.papers.reports.writing.outlines.sections import outlook_start

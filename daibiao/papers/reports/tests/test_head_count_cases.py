@@ -10,8 +10,8 @@ from daibiao.papers.reports.check_results import ProblemCause, ProblemLevel, Sen
 from daibiao.papers.reports.checking.head_counts import head_count_problems
 from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.names import NameReader
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.tests.small_town import YEAR
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import a_county, a_township
 
 pytestmark = pytest.mark.django_db

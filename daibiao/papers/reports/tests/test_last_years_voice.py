@@ -12,6 +12,9 @@ from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.from_records.gaps import unreported_events
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -24,9 +27,6 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.outline import OutdatedParagraph, outdated_paragraphs
 from daibiao.papers.reports.writing.outlines.sections import place_for
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in, standing_part

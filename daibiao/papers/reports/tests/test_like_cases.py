@@ -11,9 +11,9 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.tests.drafting import a_suggestion
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.paragraphs import write_paragraph
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import LivelihoodProject

@@ -13,6 +13,8 @@ from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.sentence_facts import choose_link
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
 from daibiao.papers.reports.following import refresh
@@ -27,8 +29,6 @@ from daibiao.papers.reports.tests.cited_town import (
 )
 from daibiao.papers.reports.tests.drafting import retype, text_of
 from daibiao.papers.reports.tests.small_town import YEAR, town
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import OPERATOR, a_township, a_training
 from tests.support.link_answers import answer_to, blanks_of

@@ -11,6 +11,7 @@ from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, code_of_row, join_cells, split_cells
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.choices import (
     Change,
     ChoiceGone,
@@ -45,7 +46,6 @@ from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, town
 from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR, an_account
 from tests.support.editor_json import tree_of
 

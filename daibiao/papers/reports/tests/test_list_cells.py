@@ -7,10 +7,10 @@ import pytest
 from daibiao.core.people.models import Mandate, Person
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.settings import COLUMN, FIGURE, TICK, TOWN, ListSettings
 from daibiao.papers.reports.tests.small_town import YEAR
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import a_township, a_village

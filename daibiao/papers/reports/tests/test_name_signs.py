@@ -2,7 +2,7 @@
 
 import pytest
 
-from daibiao.papers.reports.writing.stories.name_signs import is_official
+from daibiao.papers.reports.stories.name_signs import is_official
 
 
 @pytest.mark.parametrize(

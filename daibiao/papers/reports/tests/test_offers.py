@@ -10,6 +10,9 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.renewal import renew_for
@@ -21,9 +24,6 @@ from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.reader.phrases import ChoiceSource
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.facts.typed_values import keep_typed_values
 from daibiao.records.congress.models import Session
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Dispute, Suggestion

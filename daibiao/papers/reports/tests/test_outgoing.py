@@ -11,8 +11,17 @@ from daibiao.lib.periods import Period
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet, outgoing_of
 from daibiao.papers.reports.assistant.revision_orders import place_order
+from daibiao.papers.reports.facts.details import QuotingKind, text
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.stories.repeats import (
+    COPY,
+    QUOTATION,
+    RepeatFinder,
+    RepeatLength,
+)
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     answered,
@@ -29,18 +38,9 @@ from daibiao.papers.reports.tests.drafting import (
     text_of,
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
-from daibiao.papers.reports.writing.facts.details import QuotingKind, text
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
-from daibiao.papers.reports.writing.stories.repeats import (
-    COPY,
-    QUOTATION,
-    RepeatFinder,
-    RepeatLength,
-)
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion

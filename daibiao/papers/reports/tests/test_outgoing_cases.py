@@ -6,8 +6,8 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
 from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook

@@ -16,6 +16,8 @@ from daibiao.core.registers.town_texts import rows_of_town, tables_with_texts
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import link_request_of
 from daibiao.papers.reports.tests.drafting import (
@@ -24,8 +26,6 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.tests.test_outgoing import polish
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts

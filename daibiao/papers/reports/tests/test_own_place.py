@@ -8,9 +8,9 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.papers.reports.drafts.review import blank_at, review
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import draft_of_report, load_context
 from daibiao.papers.reports.values import format_for_slot
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR, a_township, some_opinions
 
 pytestmark = pytest.mark.django_db

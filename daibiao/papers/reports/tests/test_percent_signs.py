@@ -8,6 +8,8 @@ from openpyxl import Workbook, load_workbook
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
@@ -16,8 +18,6 @@ from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.form_files import file_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, tabbed, template, town
 from daibiao.papers.reports.tests.test_rows_of_owners import answer
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_village
 

@@ -10,11 +10,11 @@ from daibiao.core.places.models import County, Township
 from daibiao.figures.codes import measure_of
 from daibiao.papers.reports.actions import VersionedSpan, bind_place
 from daibiao.papers.reports.drafts.review import OpenPlace
+from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.models import Meaning, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.reader.phrases import ChoiceSource, phrase_at, phrases_of
 from daibiao.papers.reports.tests.drafting import signed
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from daibiao.text.prose.quantities.slots import find_slots
 from tests.support.builders import OPERATOR, a_county, a_report, a_township, a_training
 

@@ -11,6 +11,8 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper, subjects_in
 from daibiao.papers.reports.filling.rescoping import (
     links_for,
@@ -25,8 +27,6 @@ from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

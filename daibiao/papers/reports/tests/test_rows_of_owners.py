@@ -6,6 +6,9 @@ import pytest
 
 from daibiao.core.people.models import Group, GroupRole, Mandate, Person
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.facts.owner_codes import code_for, without_owner
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.blank_links import LinkGone
 from daibiao.papers.reports.filling.lists.choices import change_list, link_column
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, load_lists
@@ -18,9 +21,6 @@ from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
-from daibiao.papers.reports.writing.facts.owner_codes import code_for, without_owner
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village
 

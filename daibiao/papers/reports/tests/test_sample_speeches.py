@@ -7,8 +7,8 @@ import pytest
 from daibiao.core.places.models import ReportYear
 from daibiao.core.places.queries import period_of
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.signing.overlap import shared_share
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from tests.support.towns import Imported

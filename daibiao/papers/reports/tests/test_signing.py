@@ -13,6 +13,7 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, load_context
@@ -37,7 +38,6 @@ from daibiao.papers.reports.signing.sign_off import (
 )
 from daibiao.papers.reports.tests.drafting import ticks
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.proofreading.run import proofread
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
 

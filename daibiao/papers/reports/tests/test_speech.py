@@ -10,6 +10,8 @@ from daibiao.core.places.models import ReportYear, Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import take_in_statements
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -21,8 +23,6 @@ from daibiao.papers.reports.tests.drafting import (
     steer,
     text_of,
 )
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject

@@ -7,6 +7,7 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.rescoping import (
     incomplete_totals,
     short_parts,
@@ -15,8 +16,7 @@ from daibiao.papers.reports.filling.rescoping import (
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.totals.term_totals import NOTHING_ELSE
+from daibiao.papers.reports.totals.term_totals import NOTHING_ELSE
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

@@ -11,12 +11,12 @@ from daibiao.papers.reports.assistant.returned_texts import (
     apply_changes,
     compare_pasted,
 )
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import a_cited_report, answered, facts_of, problems
 from daibiao.papers.reports.tests.drafting import drafted, text_of
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.incoming import parse_lines
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township

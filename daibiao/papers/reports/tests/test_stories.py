@@ -10,10 +10,17 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.papers.reports.actions import TargetGone, settle_notes
 from daibiao.papers.reports.editing.from_records.gaps import unwritten_stars
+from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.material import NamesResident, save_note, save_story
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.sign_off import NotConfirmed, SignOff, sign_off
+from daibiao.papers.reports.stories.achievements import is_shown_done
+from daibiao.papers.reports.stories.hints import hints_in
+from daibiao.papers.reports.stories.story import UNSEEN, WHOLE, set_parts, story_of
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,
@@ -22,13 +29,6 @@ from daibiao.papers.reports.tests.drafting import (
     steer,
     text_of,
 )
-from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.material import NamesResident, save_note, save_story
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.stories.achievements import is_shown_done
-from daibiao.papers.reports.writing.stories.hints import hints_in
-from daibiao.papers.reports.writing.stories.story import UNSEEN, WHOLE, set_parts, story_of
 from daibiao.records.matters.models import Dispute, Letter, Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_village
 

@@ -16,12 +16,12 @@ from daibiao.figures.subsets import SUBSETS, Among
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import apply_edits
 from daibiao.papers.reports.uploads.renewing.numbers import number_edit
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.households.models import Household, Visit

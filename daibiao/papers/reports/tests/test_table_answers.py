@@ -7,6 +7,7 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
@@ -17,7 +18,6 @@ from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.tests.drafting import signed, text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

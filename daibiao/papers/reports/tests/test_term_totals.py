@@ -9,9 +9,9 @@ import pytest
 from daibiao.figures.basis import Basis
 from daibiao.figures.needs import Cause
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.rescoping import state_total
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Suggestion
 from tests.support.builders import OPERATOR, a_session, a_township
 

@@ -12,7 +12,7 @@ from daibiao.news.description import Description
 from daibiao.news.own_news import OwnNews
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.papers.reports.tests.drafting import drafted, text_of
-from daibiao.papers.reports.writing.totals.counting import totals_of
+from daibiao.papers.reports.totals.counting import totals_of
 from tests.support.builders import OPERATOR, a_township
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -8,6 +8,7 @@ from daibiao.core.places.models import Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import TargetGone, mend_all
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.file_purpose import (
     FilePurpose,
     purpose_of,
@@ -17,7 +18,6 @@ from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from tests.support.builders import OPERATOR
 
 __all__ = ["recorded_town", "town"]

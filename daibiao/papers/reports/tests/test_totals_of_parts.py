@@ -12,11 +12,11 @@ from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.codes import of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind, rows_of_subject
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.totals.counting import (
+from daibiao.papers.reports.totals.counting import (
     totals_of,
     towns_without_rows,
     values_by_town,

@@ -8,10 +8,10 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, retype, steer, text_of
-from daibiao.papers.reports.writing.facts.material import save_note
 from daibiao.records.congress.models import Inquiry
 from daibiao.records.matters.models import Opinion
 from daibiao.records.plans.models import PlanItem

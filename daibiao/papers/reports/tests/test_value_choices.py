@@ -5,11 +5,11 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.value_choices import answers_for, find_totals
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 __all__ = ["recorded_town"]
 pytestmark = pytest.mark.django_db

@@ -16,12 +16,12 @@ from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import Fact, ValueVerdict
 from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.material import save_note
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_deputy, a_township, a_training

@@ -1,5 +1,4 @@
-"""Write a paper from the records: by sentence patterns, or as a fact sheet for a model.
+"""Write a paper from the facts: by sentence patterns, or as a fact sheet for a model.
 
-`totals/` counts and `stories/` tells a record. `facts/` chooses and cites them, `sentences/` words
-them and `outlines/` arranges the paper. `sheet/` words the same facts for a model.
+`sentences/` words them and `outlines/` arranges the paper. `sheet/` lists them for a model.
 """

@@ -13,7 +13,7 @@ from daibiao.core.places.models import Door, Home, HomeLevel
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.row_creation import record
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.stories.story import UNSEEN
+from daibiao.papers.reports.stories.story import UNSEEN
 from daibiao.papers.walls.actions import Choice, hang_prints, print_wall
 from daibiao.papers.walls.editions import stale_boards
 from daibiao.papers.walls.queries import UnknownHome, home_named

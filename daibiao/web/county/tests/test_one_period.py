@@ -19,8 +19,8 @@ from daibiao.county.tests.files import YEAR, trusted
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.records.matters.models import Opinion

@@ -30,7 +30,7 @@ from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.totals.counting import counts_of, totals_of
+from daibiao.papers.reports.totals.counting import counts_of, totals_of
 from daibiao.web.county.tests.test_one_period import (
     QUARTER,
     TITLE,

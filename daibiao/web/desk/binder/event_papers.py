@@ -26,7 +26,7 @@ from daibiao.papers.binder.platform import (
     title_for_file,
 )
 from daibiao.papers.binder.queries import platform_mark_of
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable
 from daibiao.web.desk.access import Desk, get_desk, must_write

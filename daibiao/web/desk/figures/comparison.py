@@ -12,7 +12,7 @@ from daibiao.figures.count import FigureResult, count_periods
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.web.figure_subjects import KIND_LABELS, SUBJECTS, subject_of
 
 

@@ -21,8 +21,8 @@ from daibiao.figures.figure import Kind
 from daibiao.figures.series import parts_add_up
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable
+from daibiao.papers.reports.totals.count_assessment import as_totals
 from daibiao.papers.reports.values import as_cell
-from daibiao.papers.reports.writing.totals.count_assessment import as_totals
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.figures.workbooks import workbook_response
 from daibiao.web.figure_subjects import SUBJECTS, subject_of

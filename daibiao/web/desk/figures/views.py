@@ -27,10 +27,10 @@ from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.leads import Leads
 from daibiao.figures.rows import ALL, counted_by
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.material import state_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.figure_answers import AnsweredValue, FigureAnswer, sentence_to_copy
-from daibiao.papers.reports.writing.facts.material import state_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.walls.queries import first_door
 from daibiao.web.desk.access import Desk, get_reporting_desk, must_write
 from daibiao.web.desk.figures import workbooks

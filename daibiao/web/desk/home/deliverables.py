@@ -13,8 +13,8 @@ from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.inspection import inspect_home
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.signing.approval import describe_approval
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.reports.writing.outlines import main_form
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.papers.walls.queries import open_homes
 from daibiao.papers.walls.wall import Walls
 

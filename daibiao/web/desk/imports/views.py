@@ -35,7 +35,7 @@ from daibiao.office.importing.write.retained_workbooks import log_opened
 from daibiao.office.importing.write.saved_choices import forget, list_remembered
 from daibiao.office.importing.write.source_workbooks import current_sources
 from daibiao.office.importing.write.unwritten_rows import close, files_of
-from daibiao.papers.reports.writing.totals.reporting_year import year_of_first_papers
+from daibiao.papers.reports.totals.reporting_year import year_of_first_papers
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk, get_desk
 from daibiao.web.desk.imports.access import get_batch, get_writable_desk

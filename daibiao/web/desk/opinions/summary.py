@@ -14,8 +14,8 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.core.registers.rules import Question
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.office.entries.record_steps import find_step
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.cleared_news import (
     ClearedNews,
     UntaggedNews,

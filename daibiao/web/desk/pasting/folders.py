@@ -32,7 +32,7 @@ from daibiao.news.news_items import waiting_items
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.importing.jobs import lifecycle
 from daibiao.office.importing.jobs.lifecycle import ImportUpload
-from daibiao.papers.reports.writing.totals.reporting_year import year_of_first_papers
+from daibiao.papers.reports.totals.reporting_year import year_of_first_papers
 from daibiao.web.desk.access import Desk, choose_year, get_desk, must_write
 from daibiao.web.desk.form_fields import YearField
 from daibiao.web.form_input import describe_errors

@@ -35,11 +35,11 @@ from daibiao.news.proposal import MAX_CHARACTERS, propose
 from daibiao.news.queries import RecordedEvent, events_near
 from daibiao.office.entries.lookups import TownLookups, UnknownName
 from daibiao.office.entries.sign_up_chains import ChainMatch, ChainQuestion
-from daibiao.papers.reports.writing.facts.material import NamesResident
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.stories.hints import possible_residents
-from daibiao.papers.reports.writing.stories.sources import StorySource
+from daibiao.papers.reports.facts.material import NamesResident
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.stories.hints import possible_residents
+from daibiao.papers.reports.stories.sources import StorySource
 from daibiao.records.activities.event_types import EVENT_TYPES
 from daibiao.records.catalogue.groups import applies_to
 from daibiao.records.congress.starting_hour import parse_hour

@@ -16,6 +16,8 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import NUMERAL
 from daibiao.lib.pinyin import initials, spells
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.facts.owner_codes import without_owner
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.choices import ShownList, open_place_at
 from daibiao.papers.reports.filling.lists.settings import FIGURE
 from daibiao.papers.reports.filling.stored_table import StoredTable
@@ -26,8 +28,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.reader.binding import link_to
 from daibiao.papers.reports.reader.label_counts import fits_unit
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.facts.owner_codes import without_owner
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.text.prose.quantities.amounts import find_amounts
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.cards import CardAction, Fields, PlaceCard

@@ -19,13 +19,13 @@ from daibiao.papers.reports.editing.from_records.case_choice import (
     takes_cases,
     told_cases,
 )
+from daibiao.papers.reports.facts.material import NamesResident
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.material import NamesResident
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.stories.achievements import stated_outcome
-from daibiao.papers.reports.writing.stories.sources import is_result_in_doubt
-from daibiao.papers.reports.writing.stories.story import WHOLE
+from daibiao.papers.reports.stories.achievements import stated_outcome
+from daibiao.papers.reports.stories.sources import is_result_in_doubt
+from daibiao.papers.reports.stories.story import WHOLE
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.picking import PickableText, Words, highlighted, pickable
 from daibiao.web.desk.report.access import get_desk_and_report

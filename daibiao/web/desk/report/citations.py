@@ -9,15 +9,15 @@ from django.urls import reverse
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.list_rows import is_list_code, row_code, table_chip_name
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.papers.reports.filling.lists.choices import lists_of
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM_NAME
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 

@@ -13,7 +13,7 @@ from daibiao.figures.count import Value
 from daibiao.figures.figure import Figure, Kind
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import period_of
-from daibiao.papers.reports.writing.totals.counting import values_by_town
+from daibiao.papers.reports.totals.counting import values_by_town
 from daibiao.web.desk.access import Desk
 from daibiao.web.readers import set_towns_shown
 

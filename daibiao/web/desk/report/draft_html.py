@@ -32,9 +32,9 @@ from daibiao.papers.reports.drafts.list_rows import (
 )
 from daibiao.papers.reports.export.insets import may_be_caption
 from daibiao.papers.reports.export.typeset import heading_length
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import valid_citation
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import valid_citation
 from daibiao.text.documents.paper import Join, Line, Run
 from daibiao.text.documents.table_grid import Cell, merged_cells
 from daibiao.web.readers import current_reader

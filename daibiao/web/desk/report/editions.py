@@ -34,6 +34,9 @@ from daibiao.papers.reports.export.word_files import (
     read_word_file,
     word_file_of,
 )
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts, valid_citation
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import ListDrift, find_list_drifts
 from daibiao.papers.reports.models import Edition, Publication
@@ -48,9 +51,6 @@ from daibiao.papers.reports.signing.editions import (
     signed_sentences,
 )
 from daibiao.papers.reports.signing.publishing import publish, text_of_edition, unpublish
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts, valid_citation
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.file_cleaning import clean_any_file

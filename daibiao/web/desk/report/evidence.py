@@ -37,19 +37,19 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.rounding import says_truly
 from daibiao.papers.reports.drafts.sentences import written_spans
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import valid_citation
+from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.models import Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report, listed, period_of
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import phrase_at
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import valid_citation
-from daibiao.papers.reports.writing.facts.town_setting import town_setting
-from daibiao.papers.reports.writing.totals.count_assessment import confirmed_in, stated_totals
-from daibiao.papers.reports.writing.totals.counting import assess_counts, counts_of, totals_of
+from daibiao.papers.reports.totals.count_assessment import confirmed_in, stated_totals
+from daibiao.papers.reports.totals.counting import assess_counts, counts_of, totals_of
 from daibiao.web.desk.access import Desk, get_reporting_desk
 from daibiao.web.desk.figures.evidence import page_of_rows
 from daibiao.web.desk.report.access import get_desk_and_report, get_span, parse_number

@@ -27,6 +27,9 @@ from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.export.word_files import filled_file, own_ending, require_readable
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.papers_for_each import papers_of
@@ -41,9 +44,6 @@ from daibiao.papers.reports.queries import (
     kept_of,
     names_of,
 )
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.file_changes import Spans

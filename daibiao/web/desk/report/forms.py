@@ -29,6 +29,9 @@ from daibiao.papers.reports.export.templates import (
     words_to_fill,
 )
 from daibiao.papers.reports.export.word_files import store_checked_upload, word_file_of
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling import sample_template
 from daibiao.papers.reports.filling.file_purpose import FilePurpose, purpose_of
 from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
@@ -41,18 +44,15 @@ from daibiao.papers.reports.queries import (
     spans,
     templates_of,
 )
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.reports.uploads.reader import (
     UploadedReport,
     read_template,
     read_uploaded_report,
 )
 from daibiao.papers.reports.uploads.structure import load_structure
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
 from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.reported_year import Basis

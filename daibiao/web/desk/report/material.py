@@ -16,12 +16,12 @@ from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.from_records.gaps import unknown_subjects
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
+from daibiao.papers.reports.facts.material import NamesResident, state_facts
+from daibiao.papers.reports.facts.phrases import full_session_name, session_numbers
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.material import NamesResident, state_facts
-from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.groups import CONGRESS_ONLY

@@ -21,12 +21,12 @@ from daibiao.papers.reports.export.word_files import (
     has_formulas,
     word_file_of,
 )
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import PREVIEW_VERSIONS
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import describe_period
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.approval import may_approve
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report

@@ -19,6 +19,8 @@ from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.office.entries.term_start import save_term
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.borrowed_rows import say_whose
 from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
@@ -40,10 +42,8 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
+from daibiao.papers.reports.totals.term_totals import NOTHING_ELSE
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import frame_of
-from daibiao.papers.reports.writing.totals.term_totals import NOTHING_ELSE
 from daibiao.text.prose.outline import reviewed_years
 from daibiao.web.date_fields import DayField
 from daibiao.web.desk.access import Desk

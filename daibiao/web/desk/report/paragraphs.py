@@ -28,11 +28,13 @@ from daibiao.papers.reports.editing.from_records.text_suggestions import (
     last_years_words,
 )
 from daibiao.papers.reports.editing.paragraph_edits import decide
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.stories.questions import questions_for
+from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, without_breaks
 from daibiao.papers.reports.writing.outlines.composer import follows_outline, subjects_in
@@ -42,8 +44,6 @@ from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects,
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
 from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.stories.questions import questions_for
-from daibiao.papers.reports.writing.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (

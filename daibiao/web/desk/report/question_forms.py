@@ -7,8 +7,8 @@ from django import forms
 
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
-from daibiao.papers.reports.writing.facts.material import NamesResident, last_years_answers
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.material import NamesResident, last_years_answers
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import year_plan
 from daibiao.papers.reports.writing.sentences.answer_frames import answer_frames
 from daibiao.papers.reports.writing.sentences.catalogue import highlight_of, subjects

@@ -12,8 +12,8 @@ from daibiao.papers.reports.check_results import CheckedSentence, Fact, ProblemC
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
 from daibiao.papers.reports.drafts.review import DraftReview, UnseenCase
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
 from daibiao.records.catalogue import BY_SLUG

@@ -15,6 +15,9 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, form_of, make_sheet
 from daibiao.papers.reports.creation import start_report
 from daibiao.papers.reports.editing.from_records.case_choice import likely_cases, takes_cases
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.file_purpose import unnamed_subject_kind
 from daibiao.papers.reports.filling.papers_for_each import set_for_each
 from daibiao.papers.reports.filling.verification import verify_upload
@@ -27,9 +30,6 @@ from daibiao.papers.reports.queries import (
     period_of,
     templates_of,
 )
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER
 from daibiao.papers.reports.writing.sheet.past_report import choice_of

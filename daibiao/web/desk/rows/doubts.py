@@ -12,7 +12,7 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.editing.from_records.news_piece import FORM, follow_account
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.papers.reports.writing.sheet.doubts import MaskingAnswers, MaskingDoubts, text_mark
 from daibiao.text.prose.name_tagger.names import TaggerUnavailable, is_tagger_available
 from daibiao.web.desk.access import Desk, get_desk, must_write

@@ -16,7 +16,7 @@ from daibiao.lib.numbered_items import listed, split
 from daibiao.office.entries.queries import standing_of
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.meetings.follow_up_letters import UnitLetters, letters_by_unit
-from daibiao.papers.reports.writing.facts.material import note_of
+from daibiao.papers.reports.facts.material import note_of
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.follow_ups import WITHDRAWN
 from daibiao.records.supervision.models import FollowUp, LivelihoodProject

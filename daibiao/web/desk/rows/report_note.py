@@ -27,22 +27,22 @@ from daibiao.papers.reports.editing.from_records.news_piece import (
     take_in_account,
 )
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
-from daibiao.papers.reports.models import RecordNote, Report, StoryPart
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.material import (
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.material import (
     note_of,
     refuse_private_words,
     save_note,
     save_story,
 )
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import RESTRICTED_STORIES, ReportFacts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import RESTRICTED_STORIES, ReportFacts
+from daibiao.papers.reports.models import RecordNote, Report, StoryPart
+from daibiao.papers.reports.stories.questions import questions_for
+from daibiao.papers.reports.stories.sources import StorySource, as_statement, sources_of
+from daibiao.papers.reports.stories.story import COLUMNS, story_of
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.sheet.cleared_news import release_news
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
-from daibiao.papers.reports.writing.stories.questions import questions_for
-from daibiao.papers.reports.writing.stories.sources import StorySource, as_statement, sources_of
-from daibiao.papers.reports.writing.stories.story import COLUMNS, story_of
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion
 from daibiao.web.desk.access import Desk, get_desk, must_write

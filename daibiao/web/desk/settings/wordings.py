@@ -8,8 +8,8 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.figures.codes import figure_of
+from daibiao.papers.reports.facts.phrase_meanings import forget_phrase
 from daibiao.papers.reports.models import Meaning
-from daibiao.papers.reports.writing.facts.phrase_meanings import forget_phrase
 from daibiao.web.desk.access import get_desk, must_write
 
 PAGE_SIZE = 50

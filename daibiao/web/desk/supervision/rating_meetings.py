@@ -35,7 +35,7 @@ from daibiao.papers.meetings.rating_papers import (
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG as REPORT_FORMS
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.paper import Paper, line

@@ -10,7 +10,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.totals.reporting_year import year_reported_on
+from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Opinion
 from daibiao.web.desk.homes.views import idle_threshold

@@ -34,9 +34,9 @@ from daibiao.papers.binder.queries import items_in_force
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.figure_answers import answer_questions
 from daibiao.papers.reports.queries import load_draft_context
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.walls.wall import Walls

@@ -7,8 +7,8 @@ from daibiao.figures.register_queries.notation import QUERY, UnknownQuery, parse
 from daibiao.figures.register_queries.offers import RegisterOffer, find_offers
 from daibiao.figures.register_queries.query import Query
 from daibiao.papers.reports.checking.formulas import PERCENT
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import OPERAND_NAME, Link, LinkAuthor, Operand
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 
 MAX_QUERIES_IN_A_LINE = 6
 _OFFERS = "query offers"

@@ -12,7 +12,7 @@ from daibiao.papers.reports.assistant.linking.request import (
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 

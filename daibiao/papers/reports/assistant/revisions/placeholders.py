@@ -14,7 +14,7 @@ from daibiao.lib.personal_numbers import find_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.revisions.diffing import edits_between
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.writing.facts.store import names_person
+from daibiao.papers.reports.facts.store import names_person
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 TAG_LETTERS = 5

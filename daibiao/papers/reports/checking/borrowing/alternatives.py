@@ -15,9 +15,9 @@ from daibiao.papers.reports.drafts.draft import MARKS, CutsAChip, Draft, Piece, 
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import DraftSentence, chips_of, plain_text
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.item_subjects import OPENING, figures_of
 from daibiao.papers.reports.writing.outlines.items import without_item_paragraph
 from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS, fault_paragraphs

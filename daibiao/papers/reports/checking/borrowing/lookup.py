@@ -26,11 +26,11 @@ from daibiao.papers.reports.drafts.findings import BORROWED, NOT_RECORDED, OUT_O
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.facts.queries import current_term
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.source_town import short_name_pattern
-from daibiao.papers.reports.writing.facts.queries import current_term
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.homes.queries import standards_for
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.proofreading.times.campaigns import find_campaigns

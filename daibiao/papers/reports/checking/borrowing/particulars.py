@@ -9,7 +9,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.name_finder import Span
 from daibiao.lib.numerals import ONE_TO_TEN
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.papers.reports.writing.stories.name_signs import is_official
+from daibiao.papers.reports.stories.name_signs import is_official
 from daibiao.text.proofreading.names.towns import find_certain_town_names
 from daibiao.text.proofreading.words import column
 from daibiao.text.prose.name_tagger.edges import MIN_PROBABILITY

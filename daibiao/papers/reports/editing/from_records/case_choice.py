@@ -20,31 +20,31 @@ from daibiao.papers.reports.editing.paragraph_edits import (
     with_added_subjects,
 )
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
-from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.material import (
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.material import (
     refuse_private_words,
     save_note,
     save_story,
     state_facts,
 )
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import (
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import (
     MAX_MATTERS_READ,
     CitableRecord,
     ReportFacts,
     valid_citation,
 )
+from daibiao.papers.reports.models import RecordNote, Report
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.stories.achievements import is_only_answered
+from daibiao.papers.reports.stories.sources import StorySource, is_result_in_doubt
+from daibiao.papers.reports.stories.story import WHOLE, Story, set_parts, story_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR, case_sentence
 from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.stories.achievements import is_only_answered
-from daibiao.papers.reports.writing.stories.sources import StorySource, is_result_in_doubt
-from daibiao.papers.reports.writing.stories.story import WHOLE, Story, set_parts, story_of
 
 MAX_CHOSEN = 20
 CHOSEN = "chosen"

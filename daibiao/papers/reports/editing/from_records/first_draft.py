@@ -28,16 +28,16 @@ from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.editing.picture_edits import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.papers.reports.export.insets import may_be_caption
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.material import main_record
+from daibiao.papers.reports.facts.queries import confirmed
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.material import main_record
-from daibiao.papers.reports.writing.facts.queries import confirmed
-from daibiao.papers.reports.writing.facts.recent import recent_facts
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.outlines.described import is_described, working_title

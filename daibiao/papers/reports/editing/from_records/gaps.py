@@ -8,10 +8,11 @@ from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.totals.counting import towns_without_rows
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe, subjects_in
 from daibiao.papers.reports.writing.outlines.sections import outlook_start
@@ -22,7 +23,6 @@ from daibiao.papers.reports.writing.sentences.catalogue import (
     subjects,
 )
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe, write_paragraph
-from daibiao.papers.reports.writing.totals.counting import towns_without_rows
 
 # Events that a year's report must not pass over, each with its word and its figure.
 MAJOR_EVENTS = {

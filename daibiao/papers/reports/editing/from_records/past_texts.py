@@ -1,9 +1,9 @@
 """Read what an office wrote in earlier years: its reports, its goal and its practice."""
 
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.queries import draft_of_report, is_borrowed, reports_until
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in
 
 MAX_TEXTS = 5

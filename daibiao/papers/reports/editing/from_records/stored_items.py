@@ -6,8 +6,9 @@ from dataclasses import replace
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper
 from daibiao.papers.reports.editing.from_records.news_piece import with_account
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.stories.key_words import key_words
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.outlines.headings import (
     FIRST_LABELS,
@@ -15,7 +16,6 @@ from daibiao.papers.reports.writing.outlines.headings import (
     renumber_headings,
 )
 from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION, ClearedNews
-from daibiao.papers.reports.writing.stories.key_words import key_words
 from daibiao.text.prose.segmentation import SENTENCE
 
 MAX_ITEMS_ON_A_DEPUTY = 3

@@ -13,8 +13,8 @@ from daibiao.papers.reports.drafts.sentences import (
     split_sentences,
 )
 from daibiao.papers.reports.editing.from_records.past_texts import earlier_drafts, uploaded_texts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.sections import (
     fault_paragraphs,
     is_prose,

@@ -17,6 +17,8 @@ from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.rows import namesakes
 from daibiao.papers.reports.drafts.draft import chip, piece_text
 from daibiao.papers.reports.drafts.list_rows import CellPieces, cell_text, row_code
+from daibiao.papers.reports.facts.owner_codes import code_for
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.columns import (
     CellWording,
     columns_of,
@@ -39,10 +41,8 @@ from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
     column_of_link,
 )
+from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.values import MULTIPLES, format_number
-from daibiao.papers.reports.writing.facts.owner_codes import code_for
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.totals.counting import totals_of
 
 MAX_LISTED_CELLS = 30_000
 FIGURES_AT_ONCE = 200  # one statement counts them, and may have only so many columns

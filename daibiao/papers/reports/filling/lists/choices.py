@@ -12,6 +12,12 @@ from daibiao.figures.register_queries.roster import LEVEL
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import piece_text
 from daibiao.papers.reports.editing.storage import DraftConflict
+from daibiao.papers.reports.facts.owner_codes import (
+    code_for,
+    figures_countable_for,
+    sample_owner,
+)
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import store_lists
 from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_name
@@ -42,12 +48,6 @@ from daibiao.papers.reports.filling.lists.settings import (
 )
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.owner_codes import (
-    code_for,
-    figures_countable_for,
-    sample_owner,
-)
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 MAX_SAMPLES = 3
 SAMPLED_RECORDS = 8

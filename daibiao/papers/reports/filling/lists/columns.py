@@ -18,6 +18,8 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.sheets.table import Cell
 from daibiao.office.exports.cell_formatter import NOBODY, CellFormatter, yes_or_no
 from daibiao.office.exports.cells import follow_path, make_text_reader, shown_columns
+from daibiao.papers.reports.facts.own_columns import DISTRICT_LABEL
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.records import ListedRecord, selected_rows
 from daibiao.papers.reports.filling.lists.registers import (
     DEPUTIES,
@@ -27,8 +29,6 @@ from daibiao.papers.reports.filling.lists.registers import (
     wordings_of,
 )
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.own_columns import DISTRICT_LABEL
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 NAME = "name"
 # A reader who may not see these gets them masked in any text. Other restricted columns have no

@@ -12,6 +12,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import code_of_row
 from daibiao.papers.reports.editing.storage import UndoableAction, revise, write_draft
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.rows import typed_rows, write_lists
 from daibiao.papers.reports.filling.lists.settings import (
     SERIAL,
@@ -22,7 +23,6 @@ from daibiao.papers.reports.filling.lists.settings import (
 )
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 _FOLLOWED = UndoableAction(words="已按台账更新了表里的各行", is_automatic=True)
 

@@ -7,6 +7,7 @@ from daibiao.figures.codes import require_figure
 from daibiao.figures.label_classifier import FIRST_IN_PARAGRAPH
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for, sample_owner
 from daibiao.papers.reports.filling.lists.columns import ListColumn
 from daibiao.papers.reports.filling.lists.registers import ListedRegister, figures_worded
 from daibiao.papers.reports.filling.lists.settings import (
@@ -36,7 +37,6 @@ from daibiao.papers.reports.reader.tables.headings import (
     without_item_mark,
 )
 from daibiao.papers.reports.reader.tables.time_headings import split_time
-from daibiao.papers.reports.writing.facts.owner_codes import Owner, code_for, sample_owner
 from daibiao.text.prose.clauses import character_pairs
 
 MAX_OFFERS = 3

@@ -11,12 +11,12 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.mentions import names_in
 from daibiao.papers.reports.drafts.draft import Draft, piece_text
 from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_of
 from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import ListSettings, column_of_link, load_lists
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.catalogue.reader import Reader
 
 _TELEPHONE = lazy_re(r"\d[\d -]{3,}\d")

@@ -9,6 +9,9 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import DraftInset, Paragraph
 from daibiao.papers.reports.drafts.list_rows import join_cells
+from daibiao.papers.reports.facts.own_columns import only_offered_columns
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_for, naming_columns
 from daibiao.papers.reports.filling.lists.headings import HeadingReader
@@ -38,9 +41,6 @@ from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
 from daibiao.papers.reports.uploads.structure import SourceStructure
-from daibiao.papers.reports.writing.facts.own_columns import only_offered_columns
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import frame_of
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text

@@ -14,9 +14,9 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.past_view import rewind
 from daibiao.figures.subjects import Subject, SubjectKind, rows_of_subject
 from daibiao.office.exports.rows import rows_of
+from daibiao.papers.reports.facts.owner_codes import Owner
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.registers import DEPUTIES, EVENTS, ListedRegister
-from daibiao.papers.reports.writing.facts.owner_codes import Owner
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.events.models import Event
 
 MAX_LISTED_ROWS = 2000

@@ -19,6 +19,7 @@ from daibiao.papers.reports.drafts.list_rows import (
     row_code,
     split_cells,
 )
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.reading import FoundList
 from daibiao.papers.reports.filling.lists.records import ListedRecord, bare_name
@@ -32,7 +33,6 @@ from daibiao.papers.reports.filling.lists.settings import (
     rows_of_pages,
 )
 from daibiao.papers.reports.filling.lists.totals import with_totals
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.blanks import BLANK, is_spare_row
 from daibiao.text.prose.cells import is_blank_cell
 

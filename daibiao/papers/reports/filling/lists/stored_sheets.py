@@ -16,6 +16,7 @@ from daibiao.papers.reports.drafts.draft import Draft, Piece, chip
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.editing.storage import UndoableAction, revise
 from daibiao.papers.reports.export.word_files import read_word_file
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.form_key import form_key
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import load_context
@@ -23,7 +24,6 @@ from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.documents.reader_xlsx import workbook_lines
 
 _READ = UndoableAction(words="已读入原来的表，按台账填好", is_automatic=True)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import chips_of
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.breaks import (
     on_whole_paragraphs,
     with_breaks,

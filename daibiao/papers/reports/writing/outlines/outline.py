@@ -13,8 +13,8 @@ from itertools import chain
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, DraftInset, Paragraph
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, fingerprint, plain_text
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.composer import subjects_in
 from daibiao.papers.reports.writing.outlines.item_subjects import (
     OPENING,

@@ -7,8 +7,8 @@ from itertools import chain, takewhile
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import MARKS, merge_text
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import has_dated_cue
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.last_year_marks import strip_marks
 
 _NAME = "“([^“”。]{2,30})”"

@@ -8,7 +8,7 @@ from daibiao.figures.codes import require_figure
 from daibiao.figures.comparisons import AGAINST, GROWTH, LAST_YEAR
 from daibiao.papers.reports.drafts.draft import BODY
 from daibiao.papers.reports.drafts.recipe import Readership
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.form import OutlineLine, PaperOutline
 from daibiao.papers.reports.writing.sentences.catalogue import (
     HighlightRule,

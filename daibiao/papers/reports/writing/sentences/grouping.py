@@ -3,8 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import NOTE, CitableRecord, ReportFacts
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import NOTE, CitableRecord, ReportFacts
 
 KEY_SEPARATOR = "+"
 

@@ -11,7 +11,7 @@ from daibiao.papers.reports.drafts.sentences import (
     opens_item,
     split_sentences,
 )
-from daibiao.papers.reports.writing.facts.store import ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.planning import (
     ITEM_SUFFIX,

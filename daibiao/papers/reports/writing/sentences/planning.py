@@ -8,16 +8,17 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import DEPUTY
-from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
-from daibiao.papers.reports.writing.facts.store import (
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import DEPUTY
+from daibiao.papers.reports.facts.selection import day_of, rank_by_story
+from daibiao.papers.reports.facts.store import (
     NOTE,
     STATED,
     CitableRecord,
     ReportFacts,
     valid_citation,
 )
+from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS, WHOLE
 from daibiao.papers.reports.writing.sentences.catalogue import (
     SentencePattern,
     covered_by,
@@ -27,7 +28,6 @@ from daibiao.papers.reports.writing.sentences.catalogue import (
 )
 from daibiao.papers.reports.writing.sentences.grouping import KEY_SEPARATOR, group_events
 from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS, WHOLE
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
 from daibiao.text.prose.quantities.values import find_quantities
 

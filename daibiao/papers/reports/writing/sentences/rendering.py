@@ -22,13 +22,13 @@ from daibiao.lib.office_wording import TOWN
 from daibiao.papers.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import Pieces, plain_text
+from daibiao.papers.reports.facts.citations import COUNT, Citation
+from daibiao.papers.reports.facts.details import MYRIAD
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.selection import most_varied
+from daibiao.papers.reports.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
-from daibiao.papers.reports.writing.facts.details import MYRIAD
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.selection import most_varied
-from daibiao.papers.reports.writing.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG
 

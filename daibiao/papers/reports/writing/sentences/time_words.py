@@ -7,8 +7,8 @@ from django.utils import timezone
 from daibiao.lib.date_text import format_day
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.periods import quarter_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 
 DAYS_IN_A_YEAR = 365
 JUNE = 6

@@ -20,11 +20,11 @@ from daibiao.lib.name_finder import MIN_NAME_LENGTH, NameFinder, replace_spans, 
 from daibiao.lib.personal_numbers import NumberKind, find_numbers, replace_numbers
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.office.entries.hidden_names import remember_answers
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.facts.material import save_note
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.stories.hints import introduced_names, tagged_names
-from daibiao.papers.reports.writing.stories.name_signs import (
+from daibiao.papers.reports.stories.hints import introduced_names, tagged_names
+from daibiao.papers.reports.stories.name_signs import (
     is_official,
     is_signature,
     reads_as_a_word,

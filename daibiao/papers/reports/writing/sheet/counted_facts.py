@@ -12,12 +12,12 @@ from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.rounding import scale_amount
 from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.details import MYRIAD
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import UNSORTED_NEWS
 from daibiao.papers.reports.values import format_number, format_value
-from daibiao.papers.reports.writing.facts.citations import Citation
-from daibiao.papers.reports.writing.facts.details import MYRIAD
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 

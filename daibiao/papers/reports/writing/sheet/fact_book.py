@@ -16,20 +16,23 @@ from daibiao.lib.file_name_dates import date_in_name
 from daibiao.papers.reports.check_results import NEWS_LABEL, Fact
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text
-from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote
-from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
-from daibiao.papers.reports.writing.facts.details import RESULT
-from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
-from daibiao.papers.reports.writing.facts.scope import DEPUTY
-from daibiao.papers.reports.writing.facts.store import (
+from daibiao.papers.reports.facts.citations import COUNT, Citation
+from daibiao.papers.reports.facts.details import RESULT
+from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.facts.scope import DEPUTY
+from daibiao.papers.reports.facts.store import (
     NOTE,
     STATED,
     CitableRecord,
     ReportFacts,
     names_person,
 )
-from daibiao.papers.reports.writing.facts.typed_values import TYPED
+from daibiao.papers.reports.facts.typed_values import TYPED
+from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote
+from daibiao.papers.reports.stories.hints import may_expose_someone
+from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS
+from daibiao.papers.reports.stories.story import WHOLE as WHOLE_SENTENCE
+from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, UntaggedNews
@@ -45,9 +48,6 @@ from daibiao.papers.reports.writing.sheet.matters import (
     day_words,
     with_follow_ups,
 )
-from daibiao.papers.reports.writing.stories.hints import may_expose_someone
-from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS
-from daibiao.papers.reports.writing.stories.story import WHOLE as WHOLE_SENTENCE
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 SETTING = "paper.setting"

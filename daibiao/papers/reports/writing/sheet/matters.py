@@ -7,8 +7,8 @@ from datetime import date
 from daibiao.core.registers.former_values import value_of_day
 from daibiao.lib.date_ranges import day_as_known, is_year_only
 from daibiao.lib.date_text import format_day, format_month_day
-from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
-from daibiao.papers.reports.writing.stories.achievements import stated_outcome
+from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
+from daibiao.papers.reports.stories.achievements import stated_outcome
 from daibiao.records.matters.models.opinion_choices import Result
 from daibiao.records.matters.models.outcomes import Outcome
 from daibiao.records.matters.models.satisfaction import Satisfaction

@@ -10,8 +10,8 @@ from hashlib import sha256
 from typing import Any
 
 from daibiao.papers.reports.drafts.tree import load_document
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.text.documents.line_roles import classify_lines

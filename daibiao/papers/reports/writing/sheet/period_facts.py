@@ -9,17 +9,17 @@ from daibiao.core.registers.former_values import changed_since
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import of_subject, without_subject
 from daibiao.papers.reports.check_results import OTHER_WORDS, Fact
-from daibiao.papers.reports.models import UNSORTED_NEWS
-from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.scope import DEPUTY
-from daibiao.papers.reports.writing.facts.store import (
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.scope import DEPUTY
+from daibiao.papers.reports.facts.store import (
     NOTE,
     STATED,
     CitableRecord,
     ReportFacts,
 )
+from daibiao.papers.reports.models import UNSORTED_NEWS
+from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, SETTING, FactBook
 from daibiao.papers.reports.writing.sheet.matters import WORDINGS, day_words

@@ -7,16 +7,16 @@ from itertools import chain, islice
 
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.selection import day_of, rank_by_story
-from daibiao.papers.reports.writing.facts.store import STATED, CitableRecord
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.selection import day_of, rank_by_story
+from daibiao.papers.reports.facts.store import STATED, CitableRecord
+from daibiao.papers.reports.stories.key_words import key_words
 from daibiao.papers.reports.writing.outlines.described import is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.sheet.contents import SheetSection, contents
 from daibiao.papers.reports.writing.sheet.counted_facts import can_be_read_aloud, with_parts
 from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook
 from daibiao.papers.reports.writing.sheet.period_facts import unrecorded_items
-from daibiao.papers.reports.writing.stories.key_words import key_words
 from daibiao.records.activities.models.activities import NamedKind
 from daibiao.records.matters.topics import propose_topic
 

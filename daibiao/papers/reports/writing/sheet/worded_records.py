@@ -20,9 +20,9 @@ from daibiao.core.audit.versions import LoggedWrite
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.sql_cache import tables_read_by
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.store import MAX_CANDIDATES, CitableRecord, ReportFacts
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.store import MAX_CANDIDATES, CitableRecord, ReportFacts
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
 

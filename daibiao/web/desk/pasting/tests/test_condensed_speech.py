@@ -12,11 +12,11 @@ from daibiao.lib.periods import Period
 from daibiao.news.models import NewsItem
 from daibiao.papers.reports.check_results import ProblemLevel
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.tests.drafting import drafted, text_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sentences.paragraphs import (
     new_recipe,

@@ -36,10 +36,10 @@ from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.checklist import EXAMPLE, parse_checklist
 from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.news import narrative_of
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import RecordNote, Template
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.tests.drafting import drafted, text_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.activities.models.bulletins import Bulletin
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute

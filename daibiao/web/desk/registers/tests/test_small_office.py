@@ -14,8 +14,8 @@ from daibiao.core.places.queries import period_of
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.exports.sheet import export
 from daibiao.office.importing.tests.clerk import Clerk, counts
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.homes.models import Reception

@@ -19,10 +19,10 @@ from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.editing.from_records.stored_items import sentences_that_may_answer
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.stories.key_words import key_words
 from daibiao.papers.reports.tests.cited_town import answered, problems
 from daibiao.papers.reports.tests.drafting import drafted, signed, text_of
 from daibiao.papers.reports.writing.outlines.described import names_size, working_title
-from daibiao.papers.reports.writing.stories.key_words import key_words
 from daibiao.records.activities.models import Bulletin
 from daibiao.records.events.models import Event
 from daibiao.records.supervision.models import Inspection

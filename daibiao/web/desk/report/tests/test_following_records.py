@@ -13,6 +13,7 @@ from daibiao.papers.reports.actions import TargetGone, take_back
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, apply_changes, compare_file
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
@@ -26,7 +27,6 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account

@@ -12,6 +12,7 @@ from django.test import Client
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.signing.editions import is_seal_intact
 from daibiao.papers.reports.tests.small_town import (
@@ -22,7 +23,6 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account

@@ -9,6 +9,7 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.export.word_files import word_file_of
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import templates_of
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
@@ -21,7 +22,6 @@ from daibiao.papers.reports.tests.small_town import (
     town,
 )
 from daibiao.papers.reports.tests.word_files import add_table, document_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from tests.support.builders import OPERATOR, an_account
 from tests.support.paper_page import PaperPage

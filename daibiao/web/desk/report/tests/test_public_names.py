@@ -7,8 +7,8 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, Publication, Report, towns_of
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.prose.name_tagger import names
 from tests.support.builders import a_deputy, a_home, a_township, an_account

@@ -7,9 +7,9 @@ from django.test import Client
 
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township, Village
+from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from daibiao.records.activities.models import Training
 from daibiao.records.matters.models import Opinion
 from daibiao.text.proofreading.run import proofread

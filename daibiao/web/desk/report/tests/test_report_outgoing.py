@@ -21,6 +21,8 @@ from daibiao.papers.binder.tests.test_volume import file_of
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.editing.from_records.case_choice import likely_cases
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
@@ -31,8 +33,6 @@ from daibiao.papers.reports.tests.cited_town import (
 )
 from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, text_of
 from daibiao.papers.reports.tests.test_fact_sheet import a_news_item, request_of
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR, a_county, a_township, an_account

@@ -18,13 +18,13 @@ from daibiao.ops.commands import doctor
 from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.assistant.revisions.order import POLISH
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
 from tests.support.builders import OPERATOR, some_opinions
 from tests.support.chat_server import ChatServer, Reply, error_reply
 

@@ -10,6 +10,7 @@ from daibiao.core.people.models import Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.models import Report
@@ -22,7 +23,6 @@ from daibiao.papers.reports.tests.small_town import (
     template,
     town,
 )
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.web.desk.report.paper_scope import ScopeChoices, TermStartForm
 from daibiao.web.desk.report.paragraph_scopes import ParagraphScopes
 from daibiao.web.desk.report.tests.test_linked_blanks import clerk, post

@@ -7,8 +7,8 @@ import pytest
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.proofreading.run import proofread
 from daibiao.web.desk.settings.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import a_county, a_township

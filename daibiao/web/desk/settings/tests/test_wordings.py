@@ -4,8 +4,8 @@ import pytest
 from django.test import Client
 
 from daibiao.core.people.models import Role
+from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.models import Meaning
-from daibiao.papers.reports.writing.facts.phrase_meanings import remember_figure
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -21,12 +21,12 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.evidence import Scope as VolumeScope
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.queries import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests import drafting
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook

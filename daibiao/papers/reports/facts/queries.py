@@ -14,11 +14,11 @@ from daibiao.figures.codes import require_figure
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.office.dossier.coverage import Way, reached
+from daibiao.papers.reports.facts.phrases import full_session_name, session_numbers
+from daibiao.papers.reports.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, ReportScope
+from daibiao.papers.reports.facts.town_setting import CHAIR
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, StatedFact
-from daibiao.papers.reports.writing.facts.phrases import full_session_name, session_numbers
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, MAX_WAIT_FOR_SESSION, ReportScope
-from daibiao.papers.reports.writing.facts.town_setting import CHAIR
-from daibiao.papers.reports.writing.stories.sources import result_in_remark
+from daibiao.papers.reports.stories.sources import result_in_remark
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.plan_matching import match_register
 from daibiao.records.congress.models import ElectionResult, Tenure

@@ -3,9 +3,9 @@
 from collections.abc import Callable, Mapping
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import RecordNote, towns_of
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.stories.story import UNSEEN
+from daibiao.papers.reports.stories.story import UNSEEN
 
 NOTE_FIELDS = {"problem": "problems", "action": "proposals"}
 

@@ -23,25 +23,25 @@ from daibiao.figures.subjects import SubjectKind, rows_of_subject
 from daibiao.figures.written_up import WrittenUp, find_written_up
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.draft import Chip, chip
+from daibiao.papers.reports.facts.citations import COUNT, Citation
+from daibiao.papers.reports.facts.details import RESULT, QuotingKind, RecordDetail
+from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.queries import Rows
+from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.typed_values import TypedFacts, stated_rows, typed_facts
 from daibiao.papers.reports.models import RecordNote, StatedFact
 from daibiao.papers.reports.reader.town_names import load_place_names
-from daibiao.papers.reports.writing.facts.citations import COUNT, Citation
-from daibiao.papers.reports.writing.facts.details import RESULT, QuotingKind, RecordDetail
-from daibiao.papers.reports.writing.facts.kinds import KINDS, OWN_RECORDS
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import DEPUTY, ReportScope
-from daibiao.papers.reports.writing.facts.typed_values import TypedFacts, stated_rows, typed_facts
-from daibiao.papers.reports.writing.stories.achievements import is_only_answered, is_shown_done
-from daibiao.papers.reports.writing.stories.hints import HintKind, PrivacyHint, hints_in
-from daibiao.papers.reports.writing.stories.repeats import RepeatFinder
-from daibiao.papers.reports.writing.stories.sources import (
+from daibiao.papers.reports.stories.achievements import is_only_answered, is_shown_done
+from daibiao.papers.reports.stories.hints import HintKind, PrivacyHint, hints_in
+from daibiao.papers.reports.stories.repeats import RepeatFinder
+from daibiao.papers.reports.stories.sources import (
     StorySource,
     is_result_in_doubt,
     result_in_remark,
     sources_of,
 )
-from daibiao.papers.reports.writing.stories.story import (
+from daibiao.papers.reports.stories.story import (
     MATTERS,
     WHOLE,
     Story,
@@ -49,9 +49,9 @@ from daibiao.papers.reports.writing.stories.story import (
     speaks_in_person,
     story_of,
 )
-from daibiao.papers.reports.writing.totals.count_assessment import KnownTotals, is_overtaken
-from daibiao.papers.reports.writing.totals.counting import counts_of
-from daibiao.papers.reports.writing.totals.term_totals import YearOfTotal
+from daibiao.papers.reports.totals.count_assessment import KnownTotals, is_overtaken
+from daibiao.papers.reports.totals.counting import counts_of
+from daibiao.papers.reports.totals.term_totals import YearOfTotal
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
 from daibiao.records.matters.models import Opinion
@@ -642,7 +642,7 @@ class ReportFacts:
         if (record, name) not in self._words:
             if name not in KINDS[record.kind].details:
                 raise KeyError(
-                    f"{record.kind} has no detail {name} in papers/reports/writing/facts/kinds.py"
+                    f"{record.kind} has no detail {name} in papers/reports/facts/kinds.py"
                 )
             detail = KINDS[record.kind].details[name]
             source = self.story(record) if detail.part else record.row

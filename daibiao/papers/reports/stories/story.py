@@ -15,8 +15,8 @@ from unicodedata import normalize
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.stories.achievements import is_only_answered
-from daibiao.papers.reports.writing.stories.sources import StorySource, short_cells, sources_of
+from daibiao.papers.reports.stories.achievements import is_only_answered
+from daibiao.papers.reports.stories.sources import StorySource, short_cells, sources_of
 
 # The column of `RecordNote` for each part.
 COLUMNS = {

@@ -11,12 +11,12 @@ from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.figures.subperiods import PARTS_OF_A_YEAR, days_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.reader.county_wording import to_town_wording
 from daibiao.papers.reports.reader.phrases import RememberedFigures
 from daibiao.papers.reports.reader.setting import CountedYears, TownSetting
 from daibiao.papers.reports.reader.sittings import parse_sittings
-from daibiao.papers.reports.writing.facts.phrase_meanings import remembered_figures
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.records.congress.queries import office_holders
 from daibiao.records.events.models import Event, EventKind
 from daibiao.text.prose.lexicon.vocabulary import Names

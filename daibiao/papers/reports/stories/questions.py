@@ -1,6 +1,6 @@
 """What the parts of a story are called for each register, with an example of each."""
 
-from daibiao.papers.reports.writing.stories.story import INSPECTIONS, MATTERS, WHOLE, Story
+from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS, WHOLE, Story
 
 Questions = dict[str, tuple[str, str]]
 

@@ -9,11 +9,11 @@ from daibiao.figures.count import Counts
 from daibiao.figures.figure import Figure
 from daibiao.figures.leads import Leads
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
 from daibiao.papers.reports.models import towns_of
+from daibiao.papers.reports.totals.count_assessment import confirmed_in
+from daibiao.papers.reports.totals.counting import assess_counts, counts_of
 from daibiao.papers.reports.values import FigureValue
-from daibiao.papers.reports.writing.facts.totals_to_confirm import values_of, withheld_totals
-from daibiao.papers.reports.writing.totals.count_assessment import confirmed_in
-from daibiao.papers.reports.writing.totals.counting import assess_counts, counts_of
 
 
 class CountedValues(Mapping[str, FigureValue]):

@@ -13,12 +13,12 @@ from daibiao.lib.refusal import Refused
 from daibiao.office.dossier.records import find_register_row
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.facts.queries import statements
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.models import RecordNote, StatedFact, towns_of
-from daibiao.papers.reports.writing.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.facts.queries import statements
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
-from daibiao.papers.reports.writing.stories.story import COLUMNS, confirm_part, mark_read, set_parts
+from daibiao.papers.reports.stories.story import COLUMNS, confirm_part, mark_read, set_parts
 
 
 class NamesResident(Refused):

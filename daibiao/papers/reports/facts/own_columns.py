@@ -14,10 +14,10 @@ from daibiao.core.registers.past_view import rewind
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
+from daibiao.papers.reports.facts import queries
+from daibiao.papers.reports.facts.details import RecordDetail, event_day, value_at
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts import queries
-from daibiao.papers.reports.writing.facts.details import RecordDetail, event_day, value_at
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.records.catalogue import BY_SLUG
 
 NAME, PHONE = "name", "phone"

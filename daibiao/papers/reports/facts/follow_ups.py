@@ -5,16 +5,16 @@ from datetime import timedelta
 from typing import Any
 
 from daibiao.figures.catalogue.follow_ups import verb_on
-from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.details import (
+from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.details import (
     MAX_LISTED,
     QuotingKind,
     RecordDetail,
     month,
 )
-from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.stories.hints import may_expose_someone
+from daibiao.papers.reports.facts.queries import Rows
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.stories.hints import may_expose_someone
 from daibiao.records.catalogue.follow_ups import valid_follow_ups
 from daibiao.records.supervision.models import FollowUpStep
 from daibiao.records.supervision.replay import SETS_UNIT, History

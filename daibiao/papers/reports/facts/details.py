@@ -12,11 +12,11 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
 from daibiao.lib.news_layout import widen_stops
+from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.stories.sources import result_of_work
+from daibiao.papers.reports.stories.story import WHOLE, Story
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts import phrases
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.stories.sources import result_of_work
-from daibiao.papers.reports.writing.stories.story import WHOLE, Story
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.congress.models.fiscal import budget_of
 from daibiao.records.events.models import Presence, Way

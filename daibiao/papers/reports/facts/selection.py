@@ -6,9 +6,9 @@ from datetime import date
 
 from rapidfuzz import fuzz
 
-from daibiao.papers.reports.writing.facts.details import value_at
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import CitableRecord, ReportFacts
+from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 
 MIN_ALIKE_RATIO = 55
 MIN_FUZZY_LENGTH = 5

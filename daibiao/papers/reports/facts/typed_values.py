@@ -10,10 +10,10 @@ from typing import Any
 
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.check_results import Fact, FactTotal
+from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.facts.scope import ReportScope
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.amounts import Bound, find_amounts
 

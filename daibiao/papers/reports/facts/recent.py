@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from daibiao.core.audit.versions import versions
 from daibiao.lib.cache import LruCache
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.facts.typed_values import TYPED, stated_rows, typed_facts
 from daibiao.papers.reports.models import FactSheet, Meaning, RecordNote, Report
-from daibiao.papers.reports.writing.facts.scope import ReportScope
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.facts.typed_values import TYPED, stated_rows, typed_facts
 
 MAX_KEPT = 8
 _PAPERS = frozenset({Report._meta.label, FactSheet._meta.label, Meaning._meta.label})

@@ -16,8 +16,8 @@ from daibiao.core.people.models import Person
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.numerals import in_chinese
 from daibiao.office.dossier.records import visited_by
-from daibiao.papers.reports.writing.facts import phrases, queries
-from daibiao.papers.reports.writing.facts.details import (
+from daibiao.papers.reports.facts import phrases, queries
+from daibiao.papers.reports.facts.details import (
     RESULT,
     QuotingKind,
     RecordDetail,
@@ -53,12 +53,12 @@ from daibiao.papers.reports.writing.facts.details import (
     when,
     year_of_term,
 )
-from daibiao.papers.reports.writing.facts.follow_ups import follow_up_details, mended_from_earlier
-from daibiao.papers.reports.writing.facts.own_columns import own_columns, record_kind_of, rows_of
-from daibiao.papers.reports.writing.facts.queries import Rows
-from daibiao.papers.reports.writing.facts.scope import SUBJECT_MODELS, ReportScope
-from daibiao.papers.reports.writing.stories.sources import INTIMATE_DISPUTES
-from daibiao.papers.reports.writing.stories.story import WHOLE
+from daibiao.papers.reports.facts.follow_ups import follow_up_details, mended_from_earlier
+from daibiao.papers.reports.facts.own_columns import own_columns, record_kind_of, rows_of
+from daibiao.papers.reports.facts.queries import Rows
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
+from daibiao.papers.reports.stories.sources import INTIMATE_DISPUTES
+from daibiao.papers.reports.stories.story import WHOLE
 from daibiao.records.activities.models.activities import REPORT_MEETING
 from daibiao.records.events.models import Presence
 from daibiao.records.supervision.models.inspections import InspectionKind

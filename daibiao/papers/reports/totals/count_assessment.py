@@ -28,8 +28,8 @@ from daibiao.office.importing.models.unwritten import OPEN, LeftBook
 from daibiao.office.importing.queries import waiting_rows_by_town
 from daibiao.papers.reports.models import StatedFact
 from daibiao.papers.reports.periods import first_half
-from daibiao.papers.reports.writing.totals.term_totals import TermTotals
-from daibiao.papers.reports.writing.totals.unwritten import unwritten_gaps
+from daibiao.papers.reports.totals.term_totals import TermTotals
+from daibiao.papers.reports.totals.unwritten import unwritten_gaps
 
 _NO_NEWS = WrittenUp()
 

@@ -33,12 +33,12 @@ from daibiao.figures.source import register_source
 from daibiao.figures.subperiods import TIME, days_of
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.totals.count_assessment import (
+from daibiao.papers.reports.totals.count_assessment import (
     KnownTotals,
     as_totals,
     confirmed_in,
 )
-from daibiao.papers.reports.writing.totals.reported_totals import ReportedTotals, TotalOrigin
+from daibiao.papers.reports.totals.reported_totals import ReportedTotals, TotalOrigin
 from daibiao.records.catalogue.groups import applies_to
 
 ReportedReader = Callable[[County, Period], ReportedTotals]

@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from daibiao.office.parsing.finished_work import mentions_finished_work, reports_only_finished_work
-from daibiao.papers.reports.writing.stories.sources import (
+from daibiao.papers.reports.stories.sources import (
     as_statement,
     is_result_in_doubt,
     result_in_remark,

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
-from daibiao.papers.reports.writing.facts.kinds import KINDS
-from daibiao.papers.reports.writing.facts.store import ReportFacts
-from daibiao.papers.reports.writing.stories.hints import SOMEBODY
+from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.stories.hints import SOMEBODY
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.prose.introduced_names import named_residents
 
