@@ -17,6 +17,9 @@ from functools import partial
 from itertools import count, cycle
 from pathlib import Path
 
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.review.paper_review import PaperReview
+
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
@@ -28,12 +31,10 @@ from daibiao.core.registers.author import Author
 from daibiao.ops.schema_setup import make_tables
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.linking.request import LinkRequest
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.facts import recent
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.verification import verify_paper
-from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town
@@ -64,7 +65,7 @@ def main() -> None:
     def draft() -> None:
         """As `daibiao draft` does, without the file."""
         paper = draft_paper(BY_SLUG["presidium"], scope)
-        review(paper.draft, load_draft_context(paper.draft, paper.facts, scope.year))
+        assert PaperReview(Document(paper.draft), paper.facts, scope.year).remarks is not None
 
     def check(copies: int) -> int:
         # No paragraph is like another, or its reading would be reused.

@@ -15,8 +15,8 @@ from daibiao.figures.subperiods import TIME
 from daibiao.figures.tests.test_query_questions import labels_of_choices
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.figure_answers import count_asked, read_question
-from daibiao.papers.reports.filling.value_choices import MAX_TOTALS
 from daibiao.papers.reports.models import towns_of
+from daibiao.papers.reports.review.value_choices import MAX_TOTALS
 from daibiao.papers.reports.totals.counting import counts_of
 from tests.test_paper_scope import town
 

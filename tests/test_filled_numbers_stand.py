@@ -13,10 +13,10 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Meaning
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import ValueState
 from daibiao.papers.reports.tests.drafting import drafted, retype
 from daibiao.records.households.models import Household, Pairing, Visit
 from daibiao.records.matters.models import Dispute, Suggestion
@@ -67,19 +67,19 @@ def test_no_page_questions_a_filled_or_typed_number(clerk: Client, template: Pat
     page = PaperPage(clerk, report)
     while blank := next((row for row in page.rows if row.state is ValueState.OPEN), None):
         assert page.edit("type", span=blank.span, words="7").status_code == 200
-    table = table_of(page.report)
+    table = review_of(page.report)
     numbers = [row for row in table.rows if row.place and row.place.mention.amount]
     assert sum(row.state is ValueState.FILLED for row in numbers) >= TEMPLATES[template]
     assert [(row.before, row.words) for row in numbers if row.state.needs_clerk] == []
     # A zero is pointed out, since its clause had better go.
     filled = [row for row in numbers if row.state is ValueState.FILLED and row.words[0] != "0"]
-    findings = [one.finding for one in table.review.heeded if one.finding.level != "hint"]
+    findings = [one.finding for one in table.heeded if one.finding.level != "hint"]
     assert [
         one.message
         for one in findings
         if any(one.start < row.end and row.start < one.end for row in filled)
     ] == []
-    assert (table.review.errors, table.counts.differing) == ([], 0)
+    assert (table.errors, table.counts.differing) == ([], 0)
     assert "0处不符" in page.part("side/").text
 
 
@@ -138,7 +138,7 @@ def test_the_deputies_own_disputes_are_offered_beside_the_towns(
     settled.filter(pk=alone.pk).update(part="")
 
     def offered(words: str) -> list[str]:
-        rows = table_of(pasted(clerk, TITLE + words)).rows
+        rows = review_of(pasted(clerk, TITLE + words)).rows
         return [offer.link.operands[0].key for row in rows for offer in row.offers]
 
     words = "以代表小组活动为抓手，倾听群众呼声；{}排查化解群众矛盾纠纷XX起。"
@@ -155,7 +155,7 @@ def test_a_rate_beside_its_counts_is_first_their_quotient(clerk: Client, town: T
         "suggestions.conclusion_rate",
     ]
     page.take("XX%")
-    assert table_of(page.report).review.errors == []
+    assert review_of(page.report).errors == []
     assert PaperPage(clerk, pasted(clerk, page.text)).todos == []
 
 
@@ -215,7 +215,7 @@ def test_an_offer_stands_marked_in_the_file_and_is_a_blank_when_it_comes_back(ru
 def test_a_sessions_number_is_suggested_by_its_month(
     clerk: Client, words: str, number: str
 ) -> None:
-    rows = table_of(pasted(clerk, TITLE + words)).rows
+    rows = review_of(pasted(clerk, TITLE + words)).rows
     (blank,) = (row for row in rows if row.state is ValueState.OPEN)
     assert blank.suggestion.strip("第次会议") == number
 

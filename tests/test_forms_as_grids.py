@@ -23,11 +23,11 @@ from daibiao.ops.commands import report as command
 from daibiao.papers.reports.facts.own_columns import own_columns
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.paper_scope import subjects_of
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.scopes.paper_scope import subjects_of
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.tests.drafting import retype
 from daibiao.papers.reports.tests.word_files import add_table, document_of
 from daibiao.records.homes.models import Reception
@@ -148,7 +148,7 @@ def test_a_total_follows_the_records_and_a_written_one_that_differs_is_an_error(
     assert rows_in(report)[7] == "合计||6|70|__"
 
     type_into(clerk, report, {"合计 · 自评分": "12"} | dict.fromkeys(SCORES, "3"))
-    assert table_of(report).counts.differing == 1
+    assert review_of(report).counts.differing == 1
     assert "这一列加起来是9" in clerk.get(f"/report/{report.pk}/side/").text
 
 

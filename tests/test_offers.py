@@ -11,12 +11,13 @@ from django.test import Client
 from daibiao.core.people.models import Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import IN_BULK, ValueVerdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.facts.town_setting import held_sessions
 from daibiao.papers.reports.filling.rescoping import state_total
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.links import IN_BULK
 from daibiao.papers.reports.models import Report, StatedFact
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
 from daibiao.records.events.models import Event
 from daibiao.records.homes.models import Reception
 from daibiao.records.matters.models import Suggestion
@@ -47,7 +48,7 @@ ROSTER = "代表资格审查报告\n在XX名代表中，妇女代表XX名，非�
 
 def rows_of(report: Report, *states: ValueState) -> list[ValueRow]:
     report.refresh_from_db()
-    rows = sorted(table_of(report).rows, key=lambda row: row.start)
+    rows = sorted(review_of(report).rows, key=lambda row: row.start)
     return [row for row in rows if row.state in (states or [ValueState.OPEN])]
 
 

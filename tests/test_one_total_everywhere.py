@@ -27,7 +27,8 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.figure_answers import count_values
 from daibiao.papers.reports.periods import first_half
-from daibiao.papers.reports.queries import load_context, review_of
+from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.totals.counting import totals_of

@@ -21,7 +21,7 @@ from daibiao.papers.reports.check_results import CheckedSentence, ProblemLevel
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.text.documents.reader import read
 from daibiao.text.documents.tests.test_word_comments import commented_words

@@ -18,10 +18,10 @@ from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.rescoping import state_total
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.todo_list import value_key
 from daibiao.papers.reports.models import Report, StatedFact
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import value_key
 from daibiao.text.documents.reader import read
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import load_example_town
@@ -192,7 +192,7 @@ def test_a_dropped_line_names_its_blank_and_does_not_leave_it_to_a_guess(run: Ru
 
 def test_a_sentence_is_not_narrowed_by_the_last_item_of_the_one_before(clerk: Client) -> None:
     text = "工作小结\n全年收到代表建议XX件，已解决XX件。道路交通方面XX件，占XX%。"
-    rows = table_of(pasted(clerk, text)).rows
+    rows = review_of(pasted(clerk, text)).rows
     assert [row.likely_offer.words for row in rows if row.likely_offer] == ["2件", "25%"]
 
 
@@ -260,7 +260,7 @@ def test_no_total_is_highlighted_for_a_sentence_on_an_earlier_year(
 
 def test_a_deputys_own_total_is_not_taken_for_the_towns(clerk: Client, run: Run) -> None:  # noqa: F811
     text = "述职报告\n闭会期间，我参加视察。今年全镇代表共提出建议XX件。\n马成栋"
-    rows = table_of(pasted(clerk, text)).rows
+    rows = review_of(pasted(clerk, text)).rows
     assert [row.likely_offer.words for row in rows if row.likely_offer] == ["8件"]
     Path("his.txt").write_text(text, "utf-8")
     run("report", "his.txt", "--sheet", "request.txt")

@@ -45,7 +45,6 @@ from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.ops.unplaced_links import read_links
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
     Edition,
     FactSheet,
@@ -54,7 +53,9 @@ from daibiao.papers.reports.models import (
     Report,
     StatedFact,
 )
-from daibiao.papers.reports.queries import document_of, draft_of_report, review_of
+from daibiao.papers.reports.queries import document_of, draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoKind
 from daibiao.papers.reports.signing.editions import is_seal_intact
 from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.uploads.reader import read_template

@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.office.dossier import counts
 from daibiao.office.dossier.queries import dossiers_of, mandates_of_all
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.paper_scope import scope_of, subjects_of
+from daibiao.papers.reports.scopes.paper_scope import scope_of, subjects_of
 
 pytestmark = pytest.mark.django_db
 YEAR = Period.year(2025)

@@ -25,10 +25,10 @@ from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.export.word_files import read_word_file
-from daibiao.papers.reports.filling.value_answers import rows_of
-from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import ValueState
 from daibiao.records.matters.models import Suggestion
 from daibiao.text.documents.reader import parse_document, read
 from daibiao.text.documents.word_cleaning import without_hidden_content
@@ -83,7 +83,7 @@ def press(clerk: Client, report: Report, verb: str, **fields: Any) -> Any:
 
 
 def leave_all(clerk: Client, report: Report) -> None:
-    spans = (row.span for row in rows_of(report) if row.state is ValueState.OPEN)
+    spans = (row.span for row in review_of(report).rows if row.state is ValueState.OPEN)
     press(clerk, report, "leave", span=" ".join(spans))
 
 
@@ -128,7 +128,7 @@ def test_a_countys_form_is_signed_in_its_own_format(clerk: Client) -> None:
 
 def test_a_headers_blanks_are_rows_and_are_filled_in_the_header(clerk: Client) -> None:
     report = start(clerk, (TEMPLATES / "summary.docx").read_bytes())
-    term, session = [row for row in rows_of(report) if row.state is ValueState.OPEN][-2:]
+    term, session = [row for row in review_of(report).rows if row.state is ValueState.OPEN][-2:]
     press(clerk, report, "type", span=session.span, words="九")
     press(clerk, report, "choose", choice=f"{term.span} {term.first_key}")
     filled = clerk.get(f"/report/{report.pk}/export/docx/?anyway=1").content
@@ -149,7 +149,7 @@ def test_any_kind_of_blank_is_filled_like_xx(clerk: Client, mark: str | None) ->
 
 def test_a_blank_stays_left_through_edits_and_can_be_opened_again(clerk: Client) -> None:
     report = start(clerk, "汇报\n订报刊XX份，装路灯XX盏。\n签字：________".encode())
-    papers, lamps, signature = rows_of(report)
+    papers, lamps, signature = review_of(report).rows
     press(clerk, report, "leave", span=f"{lamps.span} {signature.span}")
     press(clerk, report, "type", span=papers.span, words="1200")
     assert [place.text for place in review_of(report).left] == ["XX盏", "________"]
@@ -157,7 +157,7 @@ def test_a_blank_stays_left_through_edits_and_can_be_opened_again(clerk: Client)
         clerk,
         report,
         "reopen",
-        span=next(row.span for row in rows_of(report) if row.words == "XX盏"),
+        span=next(row.span for row in review_of(report).rows if row.words == "XX盏"),
     )
     assert [place.text for place in review_of(report).open] == ["XX盏"]
 
@@ -187,7 +187,7 @@ def test_one_template_gives_each_deputy_the_counts_of_their_own_record(
     report = start(clerk, a_word_template(), each="deputy")
     PaperPage(clerk, report).type("XX份", "7")
     report.refresh_from_db()
-    rows = [row for row in rows_of(report) if row.suggestion or "领衔" in row.before]
+    rows = [row for row in review_of(report).rows if row.suggestion or "领衔" in row.before]
     press(clerk, report, "choose", choice=[f"{row.span} {row.first_key}" for row in rows])
     first, *others = (one for one, _ in clerk.get(f"/report/{report.pk}/each/").context["papers"])
     left_open = [
@@ -274,13 +274,13 @@ def test_a_plan_without_a_heading_outlasts_the_replacing_of_last_years_events(
 
 def test_a_name_that_was_filled_in_does_not_stay_beside_anothers_numbers(clerk: Client) -> None:
     report = start(clerk, a_word_template(), each="deputy")
-    names = [f"{row.span} {row.first_key}" for row in rows_of(report) if row.suggestion]
+    names = [f"{row.span} {row.first_key}" for row in review_of(report).rows if row.suggestion]
     press(clerk, report, "choose", choice=names)
     other = Person.objects.get(name="马成栋")
     sent = {"version": report.version, "subject": f"deputies:{other.pk}", "span": "office"}
     clerk.post(f"/report/{report.pk}/scope/", sent)
     report.refresh_from_db()
-    assert [row.suggestion for row in rows_of(report) if row.words == "XXX"] == ["马成栋"]
+    assert [row.suggestion for row in review_of(report).rows if row.words == "XXX"] == ["马成栋"]
     assert "述职人：马成栋" in draft_of_report(report).text
 
 

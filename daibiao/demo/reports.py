@@ -14,7 +14,8 @@ from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, de
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.filling import sample_template
-from daibiao.papers.reports.queries import draft_of_report, review_of, spans
+from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.publishing import publish
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off

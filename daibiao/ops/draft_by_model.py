@@ -20,20 +20,19 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_lin
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
 from daibiao.papers.reports.assistant.linking.request import cited_keys, link_request
 from daibiao.papers.reports.check_results import CheckedSentence
-from daibiao.papers.reports.checking.borrowing.lookup import find_borrowed, sentences_from_elsewhere
-from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.findings import BORROWED
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.queries import load_draft_context
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described
@@ -122,13 +121,15 @@ def _write_paper(
     for remark in answered.remarks:
         progress(remark)
     readings = reading.readings
-    checked = check_draft(draft, answered.notes, sheet.book, readings, reading.links)
-    reviewed = review(draft, load_draft_context(draft, facts, facts.scope.year, (), checked))
+    links = place_links(reader_of(draft, facts), reading.links)
+    paper = Document(draft, notes=(*answered.notes,)).with_links(links)
+    reviewed = PaperReview(paper, facts, facts.scope.year, readings=readings)
+    checked = reviewed.checked
     doubted = [sentence for sentence in reviewed.checked if sentence.problems]
     marked, spans = _marked(draft, doubted, [(p.start, p.end) for p in reviewed.open])
     export(paper_of(marked, spans, pictures=read_pictures(sheet.paper.pictures)), args.out)
     numbers = _fact_numbers(sheet, answered, checked)
-    by_model = sentences_from_elsewhere(draft, answered.notes, PaperSource())
+    findings = (remark.finding for remark in reviewed.remarks if remark.finding.kind != BORROWED)
     listed = [*document.get("facts", ())]
     document |= {
         "facts": listed + [one for one in facts_json(checked, numbers) if one not in listed],
@@ -141,8 +142,8 @@ def _write_paper(
         "open": [
             {"start": p.start, "end": p.end, "text": p.text, "why": p.why} for p in reviewed.open
         ],
-        "findings": [asdict(remark.finding) for remark in reviewed.remarks],
-        "borrowed": borrowed_json(find_borrowed(draft, facts, by_model), draft, draft.text),
+        "findings": [*map(asdict, findings)],
+        "borrowed": borrowed_json(reviewed.borrowed_words, draft, draft.text),
     }
     if args.json:
         print_json(document)

@@ -14,14 +14,14 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
-from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
-from daibiao.papers.reports.queries import load_draft_context
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.value_rows import ValueRow
 from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
@@ -139,9 +139,9 @@ class PaperRemarks:
 
     def add_comments_to(self, file: Path, blanks: OpenBlanks, written: Draft) -> list[str]:
         """Comment on the open blanks, borrowed words and findings; return why not, if so."""
-        context = load_draft_context(self.draft, self.facts, self.facts.scope.year)
-        borrowed = [one.finding for one in self._borrowed]
-        reviewed = review(self.draft, replace(context, unrecorded=(*context.unrecorded, *borrowed)))
+        reviewed = PaperReview(
+            Document(self.draft), self.facts, self.facts.scope.year, self._source
+        )
         findings = (*(remark.finding for remark in reviewed.remarks), *self._differences())
         annotations = [
             *(_offers(row) for row, _ in blanks.rows),

@@ -12,7 +12,10 @@ from daibiao.lib.refusal import Refused
 from daibiao.ops.town_arguments import period_from_args
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
-from daibiao.papers.reports.filling.paper_scope import (
+from daibiao.papers.reports.periods import ReportSpan
+from daibiao.papers.reports.queries import spans
+from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
+from daibiao.papers.reports.scopes.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,
     propose_span,
@@ -23,9 +26,6 @@ from daibiao.papers.reports.filling.paper_scope import (
     subjects_of,
     term_to_review,
 )
-from daibiao.papers.reports.periods import ReportSpan
-from daibiao.papers.reports.queries import spans
-from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
 from daibiao.text.prose.outline import reviewed_years
 
 TERM = "term"

@@ -6,11 +6,11 @@ from django.http import QueryDict
 from django.test import Client
 from lxml import html
 
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, value_key
-from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoItem, TodoKind, value_key
+from daibiao.papers.reports.review.value_rows import ValueRow
 
 PART = {"HX-Request": "true"}
 JSON = {"Accept": "application/json"}
@@ -41,7 +41,7 @@ class PaperPage:
 
     @property
     def rows(self) -> list[ValueRow]:
-        return [row for row in table_of(self.report).rows if not row.is_routine]
+        return [row for row in review_of(self.report).rows if not row.is_routine]
 
     def row(self, words: str) -> ValueRow:
         return next(row for row in self.rows if row.words == words)

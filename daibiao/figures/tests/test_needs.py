@@ -22,7 +22,8 @@ from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import StatedFact
-from daibiao.papers.reports.queries import load_context, review_of
+from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.uploads.renewing.compose import compose

@@ -13,9 +13,10 @@ from daibiao.office.importing.queries import left_in
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Paragraph
+from daibiao.papers.reports.drafts.findings import BORROWED
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.papers.reports.editing.from_records.first_draft import (
     DraftedPaper,
@@ -29,7 +30,7 @@ from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import STATED, ReportFacts
-from daibiao.papers.reports.queries import load_draft_context
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form, is_described
@@ -95,11 +96,12 @@ def run(args: argparse.Namespace) -> int:
     if form.books:  # only a paper on one record or deputy quotes news items
         drafted = _with_news_items(form, drafted, town)
     draft, scope = drafted.draft, drafted.facts.scope
-    reviewed = review(draft, load_draft_context(draft, drafted.facts, scope.year))
+    reviewed = PaperReview(Document(draft), drafted.facts, scope.year)
     opens = [(place.start, place.end) for place in reviewed.open]
     opens += [(case.sentence.start, case.sentence.end) for case in reviewed.unseen_cases]
     export(paper_of(draft, opens, pictures=read_pictures(drafted.pictures)), args.out)
     left, table = left_in(town, args.year), table_start(draft)
+    findings = [one.finding for one in reviewed.remarks if one.finding.kind != BORROWED]
     document = {
         "out": str(args.out),
         "sentences": [*_sentences(draft.paragraphs[:table], drafted.facts)],
@@ -107,7 +109,7 @@ def run(args: argparse.Namespace) -> int:
         "open": [
             {"start": p.start, "end": p.end, "text": p.text, "why": p.why} for p in reviewed.open
         ],
-        "findings": [asdict(remark.finding) for remark in reviewed.remarks],
+        "findings": [*map(asdict, findings)],
         "missing_towns": missing_towns(draft, scope),
         "unwritten": left.as_json(),
     }
@@ -116,7 +118,7 @@ def run(args: argparse.Namespace) -> int:
     else:
         _summarise(document)
         warn_of_unwritten(left)
-    return 1 if reviewed.open or reviewed.remarks or left else 0
+    return 1 if reviewed.open or findings or left else 0
 
 
 def _with_news_items(form: PaperOutline, drafted: DraftedPaper, town: Township) -> DraftedPaper:

@@ -34,7 +34,7 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.export.exporting import export, writer_for
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
@@ -43,7 +43,6 @@ from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.rows import with_own_rows
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
-from daibiao.papers.reports.filling.paper_scope import scope_of
 from daibiao.papers.reports.filling.papers_for_each import (
     PaperForOne,
     SettledPaper,
@@ -56,13 +55,14 @@ from daibiao.papers.reports.filling.renewal import (
     template_job,
     with_links,
 )
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
-from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.links import NO_LINKS
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
+from daibiao.papers.reports.review.value_rows import ValueRow
+from daibiao.papers.reports.scopes.paper_scope import scope_of
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.uploads.reader import (
     UploadedReport,
     read_template,

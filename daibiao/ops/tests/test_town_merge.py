@@ -25,7 +25,7 @@ from daibiao.ops.backup.create import create_backup
 from daibiao.ops.town_merge.merge import merge_backup, preview_merge
 from daibiao.ops.town_merge.plan import MergeConflict
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.records.events.models import Event

@@ -20,13 +20,11 @@ from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, w
 from daibiao.papers.reports.drafts.chip_values import (
     number_of,
 )
-from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
+from daibiao.papers.reports.drafts.draft import Chip, Draft, chip
 from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix
-from daibiao.papers.reports.drafts.review import blank_at
 from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.editing.authorship import is_by_program
@@ -35,7 +33,7 @@ from daibiao.papers.reports.editing.paragraph_edits import (
     rewrite_generated,
     with_added_subjects,
 )
-from daibiao.papers.reports.editing.settling import dismiss, settle
+from daibiao.papers.reports.editing.settling import dismiss, find_settled, settle
 from daibiao.papers.reports.editing.storage import (
     UndoableAction,
     log_report_event,
@@ -55,10 +53,9 @@ from daibiao.papers.reports.queries import (
     load_context,
     load_report_context,
     period_of,
-    review_of,
 )
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
-from daibiao.papers.reports.values import FigureValue, format_for_slot
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
@@ -130,26 +127,23 @@ class VersionedSpan:
 
 
 def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -> Chip:
-    """Put a figure's chip in place of a blank, a typed number or another chip, and return it."""
+    """Give the chip at `place` another figure, and return the new chip."""
+    report.must_be_written_by(by)
     draft, figure = draft_of_report(report), figure_of(code)
     counted = load_context(ReportScope(report.place, period_of(report)), report.year, [code])
-    if figure is None or code not in counted.values:
-        raise TargetGone
     existing = draft.chip_at(place.start, place.end)
-    pieces = _pieces_for_slot(report, place, counted.values[code]) if existing is None else None
-    if existing is not None:
-        number = number_of(code, existing.chip.per, counted)
-        pieces = None if number is None else (chip(code, number, existing.chip.per),)
-    if not pieces:
+    if existing is None or figure is None or code not in counted.values:
+        raise TargetGone
+    number = number_of(code, existing.chip.per, counted)
+    if number is None:
         raise NoNumber(f"“{figure.name}”在这段时间没有数，没有改动。")
-    end = place.end
-    if draft.text.startswith(UNCHECKED, end):
-        end += len(UNCHECKED)
-    changed = draft.changed(place.start, end, pieces)
+    new = chip(code, number, existing.chip.per)
+    end = place.end + len(UNCHECKED) * draft.text.startswith(UNCHECKED, place.end)
+    changed = draft.changed(place.start, end, [new])
     pressed = UndoableAction(words=f"这里改用“{figure.name}”")
     links = _link_of_choice(report, changed, place.start, code)
     write_draft(report, place.version, changed, by, pressed, is_verified=True, links=links)
-    return next(piece for piece in pieces if isinstance(piece, Chip))
+    return new
 
 
 def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list[ValueLink]:
@@ -158,23 +152,6 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     link = Link(LinkAuthor.CLERK, (Operand(code),))
     return [ValueLink(*one.span_in(draft), one.key, link) for one in chosen]
-
-
-def _pieces_for_slot(
-    report: Report, place: VersionedSpan, counted: FigureValue
-) -> tuple[Piece, ...] | None:
-    """Return the chip and unit to write at `place`; None without a value. Raises TargetGone."""
-    slot = blank_at(draft_of_report(report), place.start, place.end)
-    if slot is None:
-        review = review_of(report)
-        open_or_loose = {(p.start, p.end): p for p in (*review.open, *review.loose)}
-        slot = open_or_loose.get((place.start, place.end))
-    if slot is None or slot.slot is None:
-        raise TargetGone
-    words = format_for_slot(slot.slot, counted, slot.per)
-    if words and slot.per:
-        return (chip(counted.code, words, slot.per),)
-    return chip_and_unit(counted.code, words) if words else None
 
 
 def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
@@ -264,8 +241,8 @@ def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> 
     """
     report.must_be_written_by(by)
     settled = store_if_current(
-        lambda: review_of(report),
-        lambda review: settle(report, review, identities, by),
+        lambda: find_settled(review_of(report), identities),
+        lambda found: settle(report, found, by),
         report.township_id,
     )
     if not settled:

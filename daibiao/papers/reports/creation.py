@@ -40,11 +40,11 @@ from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.settings import dump_lists
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form, with_period_in_title
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, earlier_of
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.uploads.renewing.compose import RenewalOptions, is_template
 from daibiao.papers.reports.uploads.renewing.last_years import MARK

@@ -34,9 +34,11 @@ from daibiao.papers.reports.editing.storage import (
     store_revised,
     write_draft,
 )
+from daibiao.papers.reports.facts.caching import cached_on_facts
 from daibiao.papers.reports.facts.queries import confirmed
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import (
     find_list_drifts,
@@ -45,11 +47,7 @@ from daibiao.papers.reports.filling.lists.following import (
 )
 from daibiao.papers.reports.filling.lists.stored_sheets import read_stored_sheet
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import (
-    chip_values_of,
-    document_of,
-    draft_of_report,
-)
+from daibiao.papers.reports.queries import document_of, draft_of_report, load_chip_context
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 
@@ -124,7 +122,7 @@ def follow_records(report: Report) -> None:
 def _followed_values(report: Report) -> dict[str, Any]:
     """Return the report's fields that today's records change, with their new values."""
     facts = recent_facts(ReportScope.of_report(report))
-    followed = facts.derived.setdefault("followed drafts", {})
+    followed = _followed_drafts(facts)
     stored = {name: getattr(report, name) for name in _FOLLOWING}
     before, values = followed.get(report.pk, (None, {}))
     if before == stored and not values:
@@ -138,6 +136,12 @@ def _followed_values(report: Report) -> dict[str, Any]:
         }
         followed[report.pk] = stored, values
     return dict(values)
+
+
+@cached_on_facts
+def _followed_drafts(_: ReportFacts) -> dict[int, tuple[dict[str, Any] | None, dict[str, Any]]]:
+    """Return a cache of each report's stored fields, and of those that these facts change."""
+    return {}
 
 
 def _followed_copy(report: Report) -> Report:
@@ -171,7 +175,7 @@ def _by_todays_records(
         facts, old = recent_facts(ReportScope.of_report(report)), draft_of_report(report)
         own = own_spans(old, document_of(report).notes)
         counted, held = (
-            chip_values_of(report, facts),
+            load_chip_context(old, facts, report.year),
             () if is_asked else document_of(report).held_starts,
         )
         recounted, changes = refresh_chips(old, counted, own, held)

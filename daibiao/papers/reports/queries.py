@@ -1,6 +1,5 @@
 """Query an office's reports, and the periods, names and places that a report needs."""
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import cast
@@ -18,34 +17,20 @@ from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.count import FigureResult
 from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import CheckedSentence, ProblemCause, ValueVerdict
-from daibiao.papers.reports.checking.borrowing.lookup import (
-    BorrowedWords,
-    find_borrowed,
-    sentences_from_elsewhere,
-)
-from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, chip
+from daibiao.papers.reports.drafts.draft import Draft, chip
 from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
-from daibiao.papers.reports.drafts.language_model import cached_model_results
-from daibiao.papers.reports.drafts.review import DraftReview, review, text_to_bind
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
-from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
-from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
-from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts, is_prose
 from daibiao.papers.reports.facts.town_setting import held_sessions, town_setting
-from daibiao.papers.reports.links import LinkAuthor
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.papers.reports.periods import ReportSpan, last_year_span, spans_of, term_span
 from daibiao.papers.reports.reader.binding import NumberBinding
@@ -58,16 +43,12 @@ from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.outlines.sections import outlook_start
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.text.proofreading.facts import HouseStyle
 from daibiao.text.prose.document import parse
-from daibiao.text.prose.lexicon.vocabulary import Names
 from daibiao.text.prose.normalization.tidy import tidy_text
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 MAX_SIGNED_TEXTS = 24
-_NUMBER_BUT_YEAR = re.compile(r"\d+(?![\d年])|[两二三四五六七八九十][次件条名个项场起期]")
 
 
 def load_context(
@@ -85,21 +66,9 @@ def load_context(
     is an earlier year's.
     """
     names = load_place_names(scope.place, scope.period) if text else {}
-    return _context(scope, year, codes, text, names, is_past=is_past)
-
-
-def _context(
-    scope: ReportScope,
-    year: int,
-    codes: Iterable[str],
-    given: str,
-    names: Names,
-    *,
-    is_past: bool = False,
-) -> ReportContext:
     place, period, town, towns = scope.place, scope.period, scope.town, scope.towns
-    setting = town_setting(scope, names, given, is_past=is_past)
-    text = tidy_text(given).text
+    setting = town_setting(scope, names, text, is_past=is_past)
+    text = tidy_text(text).text
     bindings = name_figures(text, setting)
     asked = asked_in(setting.normalize(text), setting, bindings)
     proofs = filter(None, map(last_years_code, bindings)) if is_past else ()
@@ -248,140 +217,18 @@ def earlier_of(report: Report) -> EarlierReport:
     return EarlierReport(with_bare_numbers(draft_of_report(report)), period_of(report))
 
 
-def load_report_context(
-    report: Report, codes: Iterable[str] = (), facts: ReportFacts | None = None
+def load_report_context(report: Report, codes: Iterable[str] = ()) -> ReportContext:
+    """Load today's values of the report's chips, and of the figures `codes`."""
+    facts = recent_facts(ReportScope.of_report(report))
+    return load_chip_context(draft_of_report(report), facts, report.year, codes)
+
+
+def load_chip_context(
+    draft: Draft, facts: ReportFacts, year: int, codes: Iterable[str] = ()
 ) -> ReportContext:
-    """Load the values and check results for reviewing a report, plus the figures `codes`."""
-    facts = facts or recent_facts(ReportScope.of_report(report))
-    checked = check_report(report, facts)
-    context = load_draft_context(draft_of_report(report), facts, report.year, codes, checked)
-    asked = set[str]().union(*_identities_to_check(report))
-    agreeing = frozenset(
-        (one.start + value.start, one.start + value.end)
-        for one in (checked_sentences(report, facts) if asked else ())
-        if one.identity in asked
-        for value in one.values
-        if value.verdict is ValueVerdict.AGREES and value.facts
-    )
-    unrecorded = (*context.unrecorded, *(one.finding for one in borrowed_in(report, facts)))
-    return replace(
-        context,
-        left=document_of(report).left_spans,
-        agreeing=agreeing,
-        unrecorded=unrecorded,
-        has_masks=bool(report.form and report.row),
-    )
-
-
-def borrowed_in(report: Report, facts: ReportFacts) -> list[BorrowedWords]:
-    """Return the words from a template, an earlier report or a model that the records lack."""
-    draft, source = draft_of_report(report), PaperSource.load(report.source)
-    sentences = sentences_from_elsewhere(draft, document_of(report).notes, source)
-    return find_borrowed(draft, facts, sentences, source.writer)
-
-
-def check_report(report: Report, facts: ReportFacts) -> tuple[CheckedSentence, ...]:
-    """Return the check results of the sentences that a person or a model wrote in a report.
-
-    A sentence carried over from another paper is included if one of its values differs or has a
-    link, or if a model remarked on it.
-    """
-    own, carried = _identities_to_check(report)
-    checked = checked_sentences(report, facts) if own or carried else ()
-    return tuple(
-        one
-        for one in checked
-        if one.identity in own or (one.identity in carried and _needs_reading(one))
-    )
-
-
-def _identities_to_check(report: Report) -> tuple[set[str], set[str]]:
-    """Return two sets of sentence identities: written here, and carried over with a number."""
-    document = document_of(report)
-    carried = _carried_sentences(document.draft, with_all_prose=bool(document.links))
-    return {*own_notes(document.draft, document.notes)}, {one.identity for one in carried}
-
-
-def checked_sentences(report: Report, facts: ReportFacts) -> Sequence[CheckedSentence]:
-    """Return the verdicts on every sentence that the program did not write.
-
-    The pane, each pressed sentence, the export and the sign-off all use this one check.
-    """
-    document, readings = document_of(report), _second_readings(report)
-    inputs = (report.document, readings, facts.typed)
-    known, checked = facts.derived.get("last check", (None, ()))
-    if known != inputs:
-        draft, notes = document.draft, document.notes
-        own, unwritten = (
-            own_notes(draft, notes),
-            (s for s in sentences_of(draft) if not s.is_written),
-        )
-        carried = unmarked_notes(one for one in unwritten if one.identity not in own)
-        checked = check_draft(draft, [*notes, *carried], FactBook(facts), readings, document.links)
-        facts.derived["last check"] = inputs, checked
-    return cast("Sequence[CheckedSentence]", checked)
-
-
-def _needs_reading(carried: CheckedSentence) -> bool:
-    has_remark = any(problem.cause is ProblemCause.SECOND_READER for problem in carried.problems)
-    return has_remark or any(
-        value.verdict is ValueVerdict.DIFFERS or value.linker is not LinkAuthor.PROGRAM
-        for value in carried.values
-    )
-
-
-def _carried_sentences(draft: Draft, *, with_all_prose: bool) -> Iterator[DraftSentence]:
-    """Yield the prose and rows that have a number outside their chips, and no review mark."""
-    for sentence in sentences_of(draft):
-        if sentence.is_written or MARKS.search(draft.text, sentence.start, sentence.end):
-            continue
-        words = "".join(piece for piece in sentence.pieces if isinstance(piece, str))
-        if draft.paragraphs[sentence.paragraph].kind in ROWS:
-            if any(_NUMBER_BUT_YEAR.match(cell) for cell in words.split("\t")[1:]):
-                yield sentence
-        elif words.endswith("。") and (with_all_prose or _NUMBER_BUT_YEAR.search(words)):
-            yield sentence
-
-
-def _second_readings(report: Report) -> dict[str, str]:
-    """Return a reviewing model's latest remark on each sentence it read, by key; "" if none."""
-    readings: dict[str, str] = {}
-    for sentences, remarks in report.second_readings.values_list("sentences", "remarks"):
-        readings = dict.fromkeys(sentences, "") | readings | remarks
-    return readings
-
-
-def load_draft_context(
-    draft: Draft,
-    facts: ReportFacts,
-    year: int,
-    codes: Iterable[str] = (),
-    checked: tuple[CheckedSentence, ...] = (),
-) -> ReportContext:
-    """Load the values and name findings needed to review a draft, stored or not."""
-    counted = _with_chips(draft, facts, year, codes, text_to_bind(draft, checked))
-    outlook = (*draft.starts, len(draft.text))[outlook_start(draft)]
-    return replace(
-        counted,
-        unseen=facts.unseen_codes(placed.chip for placed in draft.chips),
-        checked=checked,
-        unrecorded=(
-            *unrecorded_names(draft, facts, outlook),
-            *resident_names(draft, facts),
-        ),
-    )
-
-
-def chip_values_of(report: Report, facts: ReportFacts) -> ReportContext:
-    """Return what the report's chips should say now, without reading its typed numbers."""
-    return _with_chips(draft_of_report(report), facts, report.year, (), "")
-
-
-def _with_chips(
-    draft: Draft, facts: ReportFacts, year: int, codes: Iterable[str], text: str
-) -> ReportContext:
+    """Load the values that the draft's chips have in these facts, and the figures `codes`."""
     named = [*(placed.chip.code for placed in draft.chips), *codes]
-    counted = _context(facts.scope, year, named, text, facts.town_names if text else {})
+    counted = load_context(facts.scope, year, named)
     return replace(
         counted,
         lists={**counted.lists, **facts.current_words(named)},
@@ -392,18 +239,6 @@ def _with_chips(
 def kept_of(report: Report) -> dict[str, KeptFinding]:
     """Return the dismissed findings by identity."""
     return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
-
-
-def review_of(report: Report, counted: ReportContext | None = None) -> DraftReview:
-    """Review the stored report against the current registers."""
-    draft = draft_of_report(report)
-    return review(
-        draft,
-        counted or load_report_context(report),
-        kept_of(report),
-        cached_model_results(draft.text),
-        document_of(report).notes,
-    )
 
 
 def spans(township: Township, year: int, office: Period) -> list[ReportSpan]:

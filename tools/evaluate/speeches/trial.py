@@ -14,7 +14,7 @@ from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactShee
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.answer import read_answer
@@ -42,7 +42,7 @@ class Trial:
         code, _, form = stem.name.partition("-")
         town = Township.objects.get(code=code)
         sheet = CurrentFactSheet.of_paper(BY_SLUG[form], ReportScope(town, period_of(town, year)))
-        self._book = PeriodRecords.of(sheet.paper.facts).book
+        self._book = period_records(sheet.paper.facts).book
         request = stem.with_suffix(".request.txt").read_text("utf-8")
         # The numbers of today's sheet may be others, so each fact is found again by its words.
         today = {fact.key: fact.text for fact in PeriodFacts(self._book)}

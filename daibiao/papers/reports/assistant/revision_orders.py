@@ -11,7 +11,8 @@ from daibiao.papers.reports.assistant.revisions.order import (
 )
 from daibiao.papers.reports.editing.storage import store_fields
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import check_report, document_of, draft_of_report
+from daibiao.papers.reports.queries import document_of, draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 
 
 class OutdatedOrder(Refused):
@@ -65,7 +66,7 @@ def _request_for(report: Report, sheet: CurrentFactSheet) -> RevisionRequest:
     offers = sheet.offers()
     if not sheet.is_current(offers):
         raise OutdatedOrder
-    checked = check_report(report, sheet.paper.facts)
+    checked = review_of(report, sheet.paper.facts).checked
     draft = draft_of_report(report)
     outgoing = sheet.outgoing.with_draft(draft, document_of(report).notes)
     return RevisionRequest(draft, checked, sheet.numbered(offers), outgoing)

@@ -30,9 +30,10 @@ from daibiao.papers.reports.checking.reconciling import reconcile
 from daibiao.papers.reports.checking.sources import all_words, find_sources
 from daibiao.papers.reports.checking.terms import Closeness, ReadText, terms_of
 from daibiao.papers.reports.checking.verdicts import compare_value
+from daibiao.papers.reports.drafts.chip_values import ShownChip
 from daibiao.papers.reports.drafts.draft import Chip, Draft, piece_text
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
-from daibiao.papers.reports.drafts.sentence_notes import own_notes
+from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.facts.typed_values import TYPED
 from daibiao.papers.reports.links import NO_LINKS, Link, LinkAuthor, Links, Operand
@@ -60,27 +61,56 @@ def check_draft(
     book: FactBook,
     readings: Mapping[str, str] = NO_READINGS,
     links: Links = NO_LINKS,
+    *,
+    chips: Sequence[ShownChip] | None = None,
 ) -> tuple[CheckedSentence, ...]:
     """Check each sentence that a person or a model wrote; return the results in text order.
 
     `readings` has a reviewing model's remark on each sentence that it read, by sentence key. A
     value with one of the `links` is compared with that; for any other the program finds the record.
+    Given the current values of all `chips`, the whole paper is checked: also the sentences that
+    came with its template, and whether a chip is outdated.
     """
     own = own_notes(draft, notes)
-    if not own:
+    unwritten = () if chips is None else (s for s in sentences_of(draft) if not s.is_written)
+    carried = unmarked_notes(sentence for sentence in unwritten if sentence.identity not in own)
+    if not (own or carried):
         return ()
     reader = reader_of(draft, book.facts).with_links(links)
-    checker = _Checker(reader, own, links)
+    checker = _Checker(reader, own, {note.identity: note for note in carried}, links)
     checked: list[CheckedSentence] = []
-    for _, group in groupby(sentences_of(draft), key=lambda sentence: sentence.paragraph):
-        sentences = [*group]
-        if any(sentence.identity in own for sentence in sentences):
-            checked += checker.check_paragraph(sentences)
+    for _, sentences in groupby(sentences_of(draft), key=lambda sentence: sentence.paragraph):
+        checked += checker.check_paragraph([*sentences])
     keys = {one.identity: key for one, key in reader.sentence_keys.items()} if readings else {}
+    outdated = [chip for chip in chips or () if chip.is_changed]
     return tuple(
-        _with_reading(one, keys.get(one.identity, one.identity), readings)
+        _with_reading(_with_outdated(one, outdated), keys.get(one.identity, one.identity), readings)
         for one in _with_derived_values(draft, checked)
     )
+
+
+def _with_outdated(sentence: CheckedSentence, outdated: Sequence[ShownChip]) -> CheckedSentence:
+    """Return the sentence with an error for each of its chips that the records have left behind."""
+    problems = [
+        SentenceProblem(
+            ProblemLevel.ERROR,
+            ProblemCause.CHANGED_CHIP,
+            shown.change,
+            shown.placed.start - sentence.start,
+            shown.placed.end - sentence.start,
+        )
+        for shown in outdated
+        if sentence.start <= shown.placed.start < sentence.end
+    ]
+    if not problems:
+        return sentence
+    values = tuple(
+        replace(value, verdict=ValueVerdict.DIFFERS, is_question=False)
+        if any(problem.start < value.end and value.start < problem.end for problem in problems)
+        else value
+        for value in sentence.values
+    )
+    return replace(sentence, problems=(*problems, *sentence.problems), values=values)
 
 
 def _with_derived_values(
@@ -146,8 +176,17 @@ class _Compared:
 
 
 class _Checker:
-    def __init__(self, reader: PaperReader, own: Mapping[str, MarginNote], links: Links) -> None:
-        self._reader, self._own, self._links = reader, own, links
+    """Checks the sentences that were written here (`own`), and those `carried` from a template."""
+
+    def __init__(
+        self,
+        reader: PaperReader,
+        own: Mapping[str, MarginNote],
+        carried: Mapping[str, MarginNote],
+        links: Links,
+    ) -> None:
+        self._reader, self._links = reader, links
+        self._own, self._carried = {**own, **carried}, carried
         self._draft, self._layout, self._period = reader.draft, reader.layout, reader.period
         self._book, self._index = self._period.book, self._period.records.index
         self._book.load(operand.key for link in links.values() for operand in link.operands)
@@ -159,6 +198,8 @@ class _Checker:
 
     def check_paragraph(self, sentences: Sequence[DraftSentence]) -> Iterator[CheckedSentence]:
         """Yield the checked sentences of a person or a model; generated ones are only context."""
+        if not any(sentence.identity in self._own for sentence in sentences):
+            return
         keys = [_cited_keys(one, self._own.get(one.identity)) for one in sentences]
         self._book.load(key for own in keys for key in own)
         cited = [self._book.facts_of(own) for own in keys]
@@ -226,6 +267,7 @@ class _Checker:
             sentence.pieces,
             statement.key,
             bool(self._own[sentence.identity].model),
+            sentence.identity in self._carried,
             self._layout.is_heading(sentence),
             *answers,
         )
@@ -238,12 +280,11 @@ class _Checker:
         for mention in statement.text.mentions:
             if self._layout.counts_own_parts(sentence, mention):
                 continue
-            if chip := _chip_at(mention, sentence):
-                is_by_model = bool(self._own[sentence.identity].model)
-                value = self._compare_chip(chip, mention, statement, is_by_model=is_by_model)
+            chip, place = _chip_at(mention, sentence), by_offset.get(mention.start)
+            if chip:
+                value = self._compare_chip(chip, mention, sentence, statement)
             else:
                 value = compare_value(mention, statement, self._period.records)
-            place = by_offset.get(mention.start)
             if place and place.key in self._links:
                 value = self._linked(value, place)
             elif (
@@ -276,8 +317,11 @@ class _Checker:
             value = compare_linked(place.mention, Link(LinkAuthor.CLERK), records)
         elif link.linker is LinkAuthor.MODEL and not link.operands:
             value = _without_record(by_program, value or by_program)
+        if by_program.is_filled and not (value and value.facts):
+            return by_program
         value = _unless_it_agrees(value or by_program, by_program)
-        return replace(value, is_filled=link.has_filled, is_in_bulk=link.is_in_bulk)
+        is_filled = link.has_filled or by_program.is_filled
+        return replace(value, is_filled=is_filled, is_in_bulk=link.is_in_bulk)
 
     def _was_typed_here(self, place: ValueSpan) -> bool:
         """Whether the clerk typed this number for this paper, so that it is not questioned."""
@@ -300,29 +344,16 @@ class _Checker:
         return None if self._book.facts.typed[key][1] == self._draft.title else value
 
     def _compare_chip(
-        self, chip: Chip, mention: ValueMention, statement: SentenceClues, *, is_by_model: bool
+        self, chip: Chip, mention: ValueMention, sentence: DraftSentence, statement: SentenceClues
     ) -> CheckedValue:
-        """Return a chip's verdict: it agrees, unless its words now name another total or unit.
+        """Return a chip's verdict. In a template's sentence it was filled in, and agrees.
 
-        The recount, not this, compares a chip with its figure or record. In a model's sentence a
-        mismatch is an error, not a question: an earlier release made a chip of any equal number
-        there.
+        Where somebody wrote the sentence, its words may have come to name another total or unit.
         """
-        fact, figure = self._book.fact(chip.code), statement.figure_of(mention)
-        if chip.is_quantity and figure.is_certain and fact not in figure.names:
-            named = compare_value(mention, statement, self._period.records)
-            if named.verdict is ValueVerdict.DIFFERS:
-                return named if is_by_model else named.as_question()
-        values = self._index.entry(fact).values if fact else []
-        if (
-            fact
-            and fact.total
-            and chip.code not in figure.codes
-            and _has_other_unit(mention, values)
-        ):
-            marked = replace(statement, cited=(fact,), figures={})
-            if (value := compare_value(mention, marked, self._period.records)).is_error:
-                return value
+        fact, is_filled = self._book.fact(chip.code), sentence.identity in self._carried
+        if not is_filled and (named := self._other_total(chip, mention, sentence, statement)):
+            return named
+        values = self._index.entry(fact).values if fact and not is_filled else []
         return CheckedValue(
             kind=mention.kind,
             start=mention.start,
@@ -331,7 +362,28 @@ class _Checker:
             verdict=ValueVerdict.AGREES,
             counterpart=fact,
             recorded=next((one.name for one in values if mention.says(one.mention)), ""),
+            is_filled=is_filled,
         )
+
+    def _other_total(
+        self, chip: Chip, mention: ValueMention, sentence: DraftSentence, statement: SentenceClues
+    ) -> CheckedValue | None:
+        """Return how a chip differs from the total that the words around it name, or None.
+
+        In a model's sentence that is an error, not a question: an earlier release made a chip of
+        any equal number there.
+        """
+        fact, figure = self._book.fact(chip.code), statement.figure_of(mention)
+        if chip.is_quantity and figure.is_certain and fact not in figure.names:
+            named = compare_value(mention, statement, self._period.records)
+            if named.verdict is ValueVerdict.DIFFERS:
+                return named if self._own[sentence.identity].model else named.as_question()
+        is_other_total = fact and fact.total and chip.code not in figure.codes
+        if fact and is_other_total and _has_other_unit(mention, self._index.entry(fact).values):
+            marked = replace(statement, cited=(fact,), figures={})
+            if (value := compare_value(mention, marked, self._period.records)).is_error:
+                return value
+        return None
 
     def _checked(self, one: _Compared, neighbours: Sequence[_Compared]) -> CheckedSentence:
         sentence, note = one.sentence, self._own[one.sentence.identity]

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
+from daibiao.figures.leads import Leads
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
@@ -59,7 +60,8 @@ class NamedFigure:
 
 class FigureNamer:
     def __init__(self, book: FactBook) -> None:
-        self._book = book
+        self._book, scope = book, book.facts.scope
+        self._leads = Leads(scope.towns, scope.period)
         self._kept: LruCache[dict[int, NamedFigure]] = LruCache(MAX_TEXTS_KEPT)
 
     def figures_in(self, text: str, chosen: Chosen = NONE_CHOSEN) -> dict[int, NamedFigure]:
@@ -93,7 +95,7 @@ class FigureNamer:
             known=KnownNames(town=facts.scope.place.name, homes=(), sittings=town.sittings),
             year=facts.scope.year,
             cut_off=facts.scope.period.last,
-            values=values_of(totals, withheld_totals(totals)),
+            values=values_of(totals, withheld_totals(totals, self._leads)),
             town=town,
             bindings={text: bindings},
         )

@@ -14,17 +14,19 @@ from functools import cached_property, partial
 from django.utils import timezone
 
 from daibiao.figures.codes import figure_of
+from daibiao.lib.cache import LruCache
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import ValueKind
 from daibiao.papers.reports.checking.mentions import ValueMention, amount_mention
 from daibiao.papers.reports.checking.named_events import AS_OF
 from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.paper_layout import PaperLayout
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import PeriodRecords, period_records
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.facts.caching import cached_on_facts
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import phrases_of
@@ -45,6 +47,7 @@ from daibiao.text.prose.quantities.slots import find_slots
 from daibiao.text.prose.time_mentions import TimeMention
 
 KEY_LENGTH = 12
+MAX_READERS_KEPT = 2  # a text before and after an edit
 _UNIT_IN_HEADING = lazy_re(r"[（(]([^（()）]{1,4})[）)]$")
 _LEADING_NUMBER = lazy_re(r"\d{1,3}(?![\d.年月日])")
 _ANNEX_NUMBER = lazy_re(r"附[件表] ?\d{1,2}")
@@ -141,6 +144,11 @@ class PaperReader:
             return NamedFigure()
         figures = self.figures_in(place.sentence).items()
         return next((one for at, one in figures if said.start <= at < said.end), NamedFigure())
+
+    def why_open(self, start: int, end: int) -> str:
+        """Return why the number or blank at these offsets of the draft is not filled in, or ""."""
+        figures = self._figures.get(self.draft.paragraph_at(start), ())
+        return next((figure.why for at, figure in figures if start <= at < end), "")
 
     def phrase_of(self, place: ValueSpan) -> str:
         """Return the words around a number, to recognise it in other papers; "" if too few."""
@@ -297,11 +305,13 @@ class PaperReader:
 
 
 def reader_of(draft: Draft, facts: ReportFacts) -> PaperReader:
-    """Return a reader of the draft, reusing the last one for these facts if it is the same."""
-    reader: PaperReader | None = facts.derived.get("last reader")
-    if reader is None or reader.draft != draft:
-        reader = facts.derived["last reader"] = PaperReader(draft, PeriodRecords.of(facts))
-    return reader
+    """Return a reader of the draft, reusing a recent one for the same text and facts."""
+    return _readers(facts).get(draft, lambda: PaperReader(draft, period_records(facts)))
+
+
+@cached_on_facts
+def _readers(_: ReportFacts) -> LruCache[PaperReader]:
+    return LruCache(MAX_READERS_KEPT)
 
 
 def _leading_number(line: str) -> int:

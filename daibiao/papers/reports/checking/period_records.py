@@ -14,6 +14,7 @@ from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords
+from daibiao.papers.reports.facts.caching import cached_on_facts
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
@@ -67,18 +68,15 @@ class PeriodRecords:
         """Whether nothing that was done in the period is recorded."""
         return not any(map(_is_work, chain(self._known.samples(), self._known)))
 
-    @classmethod
-    def of(cls, facts: ReportFacts) -> PeriodRecords:
-        """Return the instance cached for these facts, building it at the first call."""
-        if cls.__name__ not in facts.derived:
-            facts.derived[cls.__name__] = cls(facts)
-        built: PeriodRecords = facts.derived[cls.__name__]
-        return built
-
     def resident_spans(self, text: str) -> list[tuple[int, int]]:
         """Return the spans of residents' names; [] for outsiders, who must not probe for them."""
         facts = self.book.facts
         return [] if facts.only_confirmed else [*facts.residents.spans(text)]
+
+
+@cached_on_facts
+def period_records(facts: ReportFacts) -> PeriodRecords:
+    return PeriodRecords(facts)
 
 
 def _is_work(fact: Fact) -> bool:

@@ -21,9 +21,11 @@ from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import MULTIPLES, format_number
+from daibiao.text.prose.document import parse
 
 _MULTIPLIERS = dict(MULTIPLES)
 _HOME_LOOKBACK = 12
+STATED_PREFIX = "record.stated."
 
 
 @dataclass(frozen=True)
@@ -36,6 +38,47 @@ class ChipChange:
     new: str
     unit: str
     paragraph: int
+
+
+@dataclass(frozen=True)
+class ShownChip:
+    """A chip with its current value (`now`), or None if the registers have none."""
+
+    placed: PlacedChip
+    now: str | None
+    unit: str = ""
+    is_prose: bool = False
+    is_confirmed_total: bool = False
+
+    @property
+    def is_stated(self) -> bool:
+        """Whether the value was entered or confirmed by the clerk, not taken from records."""
+        return self.is_confirmed_total or self.placed.chip.code.startswith(STATED_PREFIX)
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether the chip differs from its current value, or quotes a record that is gone."""
+        chip = self.placed.chip
+        return chip.cites_record if self.now is None else self.now != chip.text
+
+    @property
+    def change(self) -> str:
+        """What to tell the user if it `is_changed`."""
+        return f"台账里现在是“{self.now}{self.unit}”" if self.now else "记录已作废或修改"
+
+
+def shown_chips(draft: Draft, context: ReportContext) -> Iterator[ShownChip]:
+    """Yield each chip of the draft with its current value and the measure word behind it."""
+    units = {slot.start: slot for slot in parse(draft.text).slots}
+    for placed in draft.chips:
+        slot = units.get(placed.start) or units.get(placed.start + placed.chip.is_quantity)  # 近300
+        yield ShownChip(
+            placed,
+            current_text(draft, placed, context),
+            slot.unit if slot and slot.end >= placed.end else "",
+            placed.chip.code in context.prose,
+            placed.chip.code in context.confirmed,
+        )
 
 
 def current_text(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:

@@ -17,7 +17,7 @@ from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.links import Link, merge_links
 
-type StoredScope = tuple[str, str]  # a subject and some months: `filling/paragraph_scope.py`
+type StoredScope = tuple[str, str]  # a subject and some months: `scopes/paragraph_scope.py`
 
 
 @dataclass(frozen=True)

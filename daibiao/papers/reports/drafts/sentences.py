@@ -1,6 +1,7 @@
 """Split a paragraph into sentences without cutting a chip."""
 
 import re
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -130,3 +131,10 @@ def sentences_of(draft: Draft) -> tuple[DraftSentence, ...]:
 def _without_marks(pieces: Pieces) -> Pieces:
     words = (piece for piece in pieces if isinstance(piece, str | Chip))
     return merge_text(MARKS.sub("", piece) if isinstance(piece, str) else piece for piece in words)
+
+
+def is_generated(draft: Draft, start: int, end: int) -> bool:
+    """Whether the stretch lies in sentences that were written from the records and not changed."""
+    spans = written_spans(draft)
+    index = bisect_right(spans, start, key=lambda span: span[0])
+    return any(end <= last for _, last in spans[max(0, index - 2) : index])

@@ -12,7 +12,7 @@ from daibiao.papers.reports.checking.linked_blanks import fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.drafts.draft import Chip, Draft, merge_text
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
@@ -55,7 +55,7 @@ def find_sentence(report: Report, identity: str) -> DraftSentence:
 
 def likely_facts(report: Report, words: str) -> list[Fact]:
     """Return the facts of the paper that have most in common with the words."""
-    index = PeriodRecords.of(recent_facts(ReportScope.of_report(report))).records.index
+    index = period_records(recent_facts(ReportScope.of_report(report))).records.index
     scores = index.search(dict.fromkeys(ReadText(words, index.reader.read(words)).terms, 1.0))
     return [entry.fact for entry in nlargest(MAX_OFFERED, scores, key=scores.__getitem__)]
 

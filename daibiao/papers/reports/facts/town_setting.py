@@ -55,11 +55,11 @@ def town_setting(
         term_began=max((days.first for _, days in terms), default=None),
         subject=scope.subject,
         subject_name=scope.subject_name,
-        remembered=_remembered_for(town, scope.subject) if text else {},
+        remembered=remembered_for(town, scope.subject) if text else {},
     )
 
 
-def _remembered_for(town: Township, subject: Subject | None) -> RememberedFigures:
+def remembered_for(town: Township, subject: Subject | None) -> RememberedFigures:
     """Return the figures chosen earlier for each phrase, limited to the paper's subject."""
     return {
         phrase: {

@@ -11,7 +11,6 @@ from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
     FIGURE,
@@ -23,6 +22,7 @@ from daibiao.papers.reports.filling.template_blanks import (
 )
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 
 Choices = list[tuple[str, str]]  # links with their labels
 _NOUNS = {

@@ -15,16 +15,15 @@ from daibiao.papers.reports.checking.borrowing.alternatives import (
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import remove_marks
-from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.settling import dismiss
 from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
 from daibiao.papers.reports.export.templates import set_template_borrowed
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.queries import borrowed_in
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import RowGone
 from daibiao.papers.reports.writing.sheet.past_report import digest_of
 
 KEPT = "已看过，是本单位这段时间的事"
@@ -44,12 +43,12 @@ class BorrowedRow:
         return " ".join(remark.identity for remark in self.remarks)
 
 
-def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
+def borrowed_rows(report: Report, review: PaperReview) -> list[BorrowedRow]:
     if not review.borrowed:
         return []
     facts = recent_facts(ReportScope.of_report(report))
     remarks = {remark.finding: remark for remark in review.borrowed}
-    undecided = (one for one in borrowed_in(report, facts) if one.finding in remarks)
+    undecided = (one for one in review.borrowed_words if one.finding in remarks)
     rows = []
     for sentence, group in groupby(undecided, key=lambda one: one.sentence):
         found = [*group]
@@ -67,7 +66,7 @@ def take_alternative(*, report: Report, choice: str, by: Author) -> None:
     """Apply fix `choice` to a copied sentence. Raises RowGone, NotAllowed, DraftConflict."""
     report.must_be_written_by(by)
     with snapshot():
-        rows = borrowed_rows(report, table_of(report).review)
+        rows = borrowed_rows(report, review_of(report))
     offered = (one for row in rows for one in row.alternatives)
     if (chosen := next((one for one in offered if one.key == choice), None)) is None:
         raise RowGone
@@ -81,7 +80,7 @@ def keep_words(*, report: Report, identities: Collection[str], by: Author) -> No
     Raises RowGone, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
-    review = table_of(report).review
+    review = review_of(report)
     kept = [remark for remark in review.borrowed if remark.identity in identities]
     if not kept:
         raise RowGone

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
 from daibiao.papers.reports.values import format_number
 
 Spans = list[tuple[int, int]]

@@ -23,7 +23,7 @@ from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
 from daibiao.papers.reports.drafts.fields import TemplatePlace, follow_fields
-from daibiao.papers.reports.drafts.review import OpenPlace, open_places
+from daibiao.papers.reports.drafts.open_places import OpenPlace, open_places
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.editing.storage import store_fields, write_draft
@@ -34,9 +34,7 @@ from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.rows import write_lists
 from daibiao.papers.reports.filling.lists.settings import ListSettings, load_lists
-from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
 from daibiao.papers.reports.filling.rescoping import links_for, rescope_report
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import (
     COLUMN,
     FOR_ALL,
@@ -51,6 +49,8 @@ from daibiao.papers.reports.queries import document_of, draft_of_report, load_co
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
+from daibiao.papers.reports.scopes.paper_scope import PaperSubject, scope_of, subjects_of
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext

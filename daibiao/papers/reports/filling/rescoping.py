@@ -37,18 +37,18 @@ from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import follow_lists
-from daibiao.papers.reports.filling.paragraph_scope import (
-    ParagraphScope,
-    scopes_of,
-)
-from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
 from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
-from daibiao.papers.reports.filling.title_quarter import with_quarter
-from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import document_of, draft_of_report
+from daibiao.papers.reports.review.ranked_counts import CountRanker
+from daibiao.papers.reports.review.value_rows import RowGone
+from daibiao.papers.reports.scopes.paragraph_scope import (
+    ParagraphScope,
+    scopes_of,
+)
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns, cited_column
+from daibiao.papers.reports.scopes.title_quarter import with_quarter
 from daibiao.papers.reports.totals.term_totals import (
     NOTHING_ELSE,
     YearOfTotal,

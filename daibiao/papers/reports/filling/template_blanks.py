@@ -10,7 +10,7 @@ from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
 from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, chip, merge_text
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.list_rows import is_list_code
-from daibiao.papers.reports.drafts.review import OpenPlace, open_places
+from daibiao.papers.reports.drafts.open_places import OpenPlace, open_places
 from daibiao.papers.reports.drafts.template_places import blank_for, replaced_values
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
 from daibiao.papers.reports.uploads.renewing.numbers import is_doubtful_zero

@@ -1,16 +1,18 @@
 """The offers for the open blanks of a paper that is filled by command, and not stored."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.value_table import ValueRow, value_rows
 from daibiao.papers.reports.links import Links
-from daibiao.papers.reports.reader.phrases import RememberedFigures, phrase_at
+from daibiao.papers.reports.reader.phrases import RememberedFigures
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.value_rows import ValueRow
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText, UnfilledPlace
 
 
@@ -31,11 +33,8 @@ class OpenBlanks:
         meant: RememberedFigures,
     ) -> OpenBlanks:
         """Collect a draft's blanks with suggestions; `meant` has earlier choices by phrase."""
-        blanks = [
-            replace(one, meant=meant.get(phrase_at(draft.text, one.start), {}) if meant else {})
-            for one in (open_places(draft) if composed.open else ())
-        ]
-        rows = value_rows(reader_of(draft, facts), (), links, blanks) if blanks else []
+        document = Document(draft).with_links(place_links(reader_of(draft, facts), links))
+        rows = PaperReview(document, facts, facts.scope.year).blank_rows if composed.open else []
         alignment = Alignment(draft.text, composed.text)
         spans = (composed.edited.back(*alignment.span(row.start, row.end)) for row in rows)
         return cls(draft, [*zip(rows, spans, strict=True)])

@@ -21,12 +21,14 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.blank_links import BlankLinker
-from daibiao.papers.reports.filling.stored_table import StoredTable, table_of
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.value_table import SUGGESTED, RowGone, ValueRow, ValueState
+from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import SUGGESTED, RowGone, ValueRow, ValueState
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
 
@@ -60,8 +62,8 @@ class TableAnswers:
         return {*self.typed, *self.chosen, *self.left, *pressed}
 
 
-def rows_of(report: Report) -> list[ValueRow]:
-    return [*table_of(report).rows]
+def template_of(review: PaperReview) -> TemplateBlanks:
+    return TemplateBlanks(review.draft, review.document.places, (*review.open, *review.left))
 
 
 def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
@@ -70,19 +72,19 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
     if report.version != answers.version:
         raise DraftConflict(report)
     with snapshot():
-        table, named = table_of(report), answers.spans
-        reader, rows = table.reader, [row for row in table.rows if row.span in named]
+        review, named = review_of(report), answers.spans
+        reader, rows = review.reader, [row for row in review.rows if row.span in named]
         if len(rows) != len(named):
             raise RowGone
         new = dict(_chosen_links(rows, answers, reader))
         document = document_of(report)
-        typed, places = _written_and_linked(table, rows, answers, by)
+        typed, places = _written_and_linked(review, rows, answers, by)
         named |= answers.linked.keys()
         filled, links = None, []
         if new or typed:
             earlier = document.links
             filled = fill_as_chosen(
-                reader, document.notes, earlier, new, typed, template=table.places
+                reader, document.notes, earlier, new, typed, template=review.document.places
             )
             links = place_links(reader, earlier | new | filled.marked(new), filled.draft)
     action = UndoableAction(words=_describe(filled.fillings if filled else (), len(named)))
@@ -101,7 +103,9 @@ def adopt_offer(*, report: Report, version: int, span: str, key: str, by: Author
     Raises Refused, NotAllowed, DraftConflict.
     """
     take_answers(report=report, answers=TableAnswers(version=version, chosen={span: key}), by=by)
-    if any(row.span == span and row.value and row.value.correction for row in rows_of(report)):
+    if any(
+        row.span == span and row.value and row.value.correction for row in review_of(report).rows
+    ):
         correction = TableAnswers(version=report.version, corrected=span)
         take_answers(report=report, answers=correction, by=by)
 
@@ -123,20 +127,20 @@ def _typed_phrases(
 
 
 def _written_and_linked(
-    table: StoredTable, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
+    review: PaperReview, rows: Sequence[ValueRow], answers: TableAnswers, by: Author
 ) -> tuple[list[BlankFilling], set[TemplatePlace]]:
     """Return the text edits and the template spans to store for the clerk's input.
 
     What was entered for a single row overrides a link given for its blank.
     """
-    linker = BlankLinker(table.template, SubjectColumns(table.reader.period.book.facts, by))
+    linker = BlankLinker(template_of(review), SubjectColumns(review.facts, by))
     linked = [
         one
         for one in linker.fillings(answers.linked)
         if not any(row.start < one.end and one.start < row.end for row in rows)
     ]
-    places = linker.places(_places_after(table, answers), answers.linked)
-    return [*_written(rows, answers, table.reader.draft.text), *linked], places
+    places = linker.places(_places_after(review, answers), answers.linked)
+    return [*_written(rows, answers, review.reader.draft.text), *linked], places
 
 
 def _chosen_links(
@@ -158,10 +162,10 @@ def _chosen_links(
         yield row.place.key, link
 
 
-def _places_after(table: StoredTable, answers: TableAnswers) -> set[TemplatePlace]:
+def _places_after(review: PaperReview, answers: TableAnswers) -> set[TemplatePlace]:
     """Return the template spans updated by the clerk's input. Raises RowGone."""
-    places = set(table.places)
-    for row in table.rows:
+    places = set(review.document.places)
+    for row in review.rows:
         blank = TemplatePlace(row.start, row.end)
         if row.span in answers.left:
             if row.state is not ValueState.OPEN or row.is_marked:

@@ -19,7 +19,7 @@ from daibiao.papers.reports.check_results import (
     ValueVerdict,
 )
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
@@ -142,7 +142,7 @@ def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
         raise Refused(
             f"稿子超过{MAX_SENTENCES}句，或者有一句超过{MAX_SENTENCE_CHARS}字，没有核对，请拆开再试。"
         )
-    if PeriodRecords.of(facts).is_empty and not facts.scope.subject:
+    if period_records(facts).is_empty and not facts.scope.subject:
         scope = facts.scope
         raise Refused(
             f"{scope.place.name}{scope.year}年还没有台账记录，无法核对，请先登记或另选年度。"

@@ -16,12 +16,12 @@ from daibiao.papers.reports.assistant.revisions.outline import after_gaps, secti
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import OUT_OF_DATE
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
 from daibiao.papers.reports.facts.kinds import KINDS
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts, detail_of, valid_citation
 from daibiao.papers.reports.models import ApprovalStep, Report
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.signing.approval import describe_approval
 from daibiao.papers.reports.stories.hints import HintKind
 from daibiao.papers.reports.totals.count_assessment import stated_totals
@@ -62,7 +62,7 @@ class SigningCaveat:
         return identity_of(self.message)
 
 
-def caveats_of(report: Report, review: DraftReview) -> list[SigningCaveat]:
+def caveats_of(report: Report, review: PaperReview) -> list[SigningCaveat]:
     scope = ReportScope.of_report(report)
     comments = (
         SigningCaveat(
@@ -99,7 +99,7 @@ def missing_parts(report: Report, draft: Draft) -> str:
     return f"正文里没有找到{listed}" if listed else ""
 
 
-def _borrowed_words(review: DraftReview) -> Iterator[SigningCaveat]:
+def _borrowed_words(review: PaperReview) -> Iterator[SigningCaveat]:
     """Yield a caveat for each outdated campaign or date, and one for all unrecorded words."""
     findings = [remark.finding for remark in review.borrowed]
     text, lacking = review.draft.text, [one.quote for one in findings if one.code != OUT_OF_DATE]
@@ -115,7 +115,7 @@ def _borrowed_words(review: DraftReview) -> Iterator[SigningCaveat]:
         )
 
 
-def _missing_parts(report: Report, review: DraftReview) -> Iterator[SigningCaveat]:
+def _missing_parts(report: Report, review: PaperReview) -> Iterator[SigningCaveat]:
     """Yield a caveat on missing sections if a model wrote text, as it may have been cut off.
 
     A person leaves a section out on purpose.
@@ -218,7 +218,7 @@ def _overtaken_totals(draft: Draft, facts: ReportFacts) -> Iterator[SigningCavea
             yield SigningCaveat(f"{counted}，超过了确认过的总数，请重新确认总数", sentences)
 
 
-def _possible_names(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
+def _possible_names(review: PaperReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield a caveat on possible personal names that the text took from records' free text.
 
     A letter may accuse somebody whom no register knows, so only a person can tell. A reworded
@@ -239,7 +239,7 @@ def _possible_names(review: DraftReview, facts: ReportFacts) -> Iterator[Signing
         yield SigningCaveat(message, _sentences_naming(text, names))
 
 
-def _moved_follow_ups(review: DraftReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
+def _moved_follow_ups(review: PaperReview, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield a caveat if follow-up items in the paper have changed since the cut-off day."""
     scope, chips = facts.scope, [placed.chip for placed in review.draft.chips]
     cited = [fact for sentence in review.checked for fact in sentence.facts]

@@ -18,8 +18,8 @@ from daibiao.figures.rows import Contribution, counted_by, list_counted_rows
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.models import Edition, towns_of
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.totals.counting import chip_counts_of
 from daibiao.papers.reports.values import format_value
 
@@ -131,7 +131,7 @@ class FrozenRows:
     is_corrected: bool
 
 
-def sign_off_blockers(review: DraftReview) -> SignOffBlockers:
+def sign_off_blockers(review: PaperReview) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
     errors += len(review.errors)
     return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))

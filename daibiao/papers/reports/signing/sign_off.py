@@ -22,9 +22,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import TO_READ
-from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
-from daibiao.papers.reports.editing.settling import settle
+from daibiao.papers.reports.editing.settling import Settled, find_settled, settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.word_files import filled_file, store_word_file
@@ -33,7 +32,9 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import kept_of, load_report_context, period_of, review_of
+from daibiao.papers.reports.queries import kept_of, period_of
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
     SignOffBlockers,
@@ -131,8 +132,8 @@ class SignOff:
 class _Checked:
     """A report that may be signed: its unsaved edition, and the `notes` to confirm."""
 
-    review: DraftReview
-    notes: set[str]
+    review: PaperReview
+    notes: Settled
     edition: Edition
     caveats: list[dict[str, str]]
     word_file: Attachment | None
@@ -157,15 +158,13 @@ def _check(key: int, wish: SignOff, by: Author) -> _Checked:
         raise RecordsMoved(str(drifts[0]))
     if wish.seen_copies != digest_of_copies(wish.copies):
         raise RecordsMoved("各份里有的内容随台账变了")
-    review = review_of(
-        report, load_report_context(report, facts=ReportFacts(ReportScope.of_report(report)))
-    )
+    review = review_of(report, ReportFacts(ReportScope.of_report(report)))
     if blockers := sign_off_blockers(review):
         raise NotReady(blockers)
     if before and not wish.why.strip():
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
     typed = _typed_sources(report, review, wish)
-    notes = _confirmed_notes(review, wish)
+    notes = find_settled(review, _confirmed_notes(review, wish))
     edition = _build_edition(report, review, wish, by)
     edition.typed = [*_dump_typed(review, typed), *_stated_sources(report, review)]
     caveats = _accepted_caveats(report, review, wish, by)
@@ -190,7 +189,7 @@ def _store(checked: _Checked, by: Author) -> Edition:
     locked = Report.objects.select_for_update(of=("self",)).select_related("township", "county")
     report = locked.get(pk=edition.report_id)
     before = _edition_before(report, edition.version)
-    settle(report, checked.review, checked.notes, by)
+    settle(report, checked.notes, by)
     edition.findings = [*_findings(report, checked.review), *checked.caveats]
     edition.findings += _authorship(checked.review, by)
     edition.dress = report.dress
@@ -219,7 +218,7 @@ def _edition_before(report: Report, version: int) -> Edition | None:
     return before
 
 
-def _confirmed_notes(review: DraftReview, request: SignOff) -> set[str]:
+def _confirmed_notes(review: PaperReview, request: SignOff) -> set[str]:
     """Return the identities of edits and examples. Raises NotConfirmed if one is not accepted."""
     edits = {remark.identity for remark in review.reworded}
     cases = {case.identity for case in review.unseen_cases}
@@ -247,7 +246,7 @@ def _required_signers(report: Report, today: date) -> int:
     return county_limit.value if county_limit else 1
 
 
-def _build_edition(report: Report, review: DraftReview, request: SignOff, by: Author) -> Edition:
+def _build_edition(report: Report, review: PaperReview, request: SignOff, by: Author) -> Edition:
     figures = freeze_figures(review.draft, report.place, period_of(report))
     dated = dated_on(timezone.localdate(), review.draft, report)
     return Edition(
@@ -267,7 +266,7 @@ def _build_edition(report: Report, review: DraftReview, request: SignOff, by: Au
     )
 
 
-def _findings(report: Report, review: DraftReview) -> list[dict[str, Any]]:
+def _findings(report: Report, review: PaperReview) -> list[dict[str, Any]]:
     """Return the remaining findings, dismissed ones with their reason."""
     dismissed = kept_of(report)
     settled = (r for r in review.noted if r.identity in dismissed and r.finding.code != TO_READ)
@@ -282,7 +281,7 @@ def _findings(report: Report, review: DraftReview) -> list[dict[str, Any]]:
     ]
 
 
-def _authorship(review: DraftReview, by: Author) -> list[dict[str, str]]:
+def _authorship(review: PaperReview, by: Author) -> list[dict[str, str]]:
     """Return an entry for `findings` on how many sentences a model or person wrote or reviewed."""
     if not review.checked:
         return []
@@ -297,7 +296,7 @@ def _authorship(review: DraftReview, by: Author) -> list[dict[str, str]]:
 
 
 def _accepted_caveats(
-    report: Report, review: DraftReview, request: SignOff, by: Author
+    report: Report, review: PaperReview, request: SignOff, by: Author
 ) -> list[dict[str, str]]:
     """Return the caveats in the shape of findings. Raises NotAccepted."""
     caveats = caveats_of(report, review)
@@ -310,7 +309,7 @@ def _accepted_caveats(
     ]
 
 
-def _typed_sources(report: Report, review: DraftReview, request: SignOff) -> dict[TypedNumber, str]:
+def _typed_sources(report: Report, review: PaperReview, request: SignOff) -> dict[TypedNumber, str]:
     """人工填报: each number that no register counts, and where it is from. Raises NoReason.
 
     The reason for which its sentence is kept says that too. A number of a model's has no other.
@@ -335,14 +334,14 @@ def _typed_sources(report: Report, review: DraftReview, request: SignOff) -> dic
     return sources
 
 
-def _dump_typed(review: DraftReview, typed: Mapping[TypedNumber, str]) -> Iterator[dict[str, str]]:
+def _dump_typed(review: PaperReview, typed: Mapping[TypedNumber, str]) -> Iterator[dict[str, str]]:
     for number, source in typed.items():
         line = review.draft.paragraphs[number.place.paragraph].text
         said = f"模板里原有的数：{source}" if number.is_lent else source
         yield {"text": number.place.text, "line": line[:MAX_NOTE_CHARS], "source": said}
 
 
-def _stated_sources(report: Report, review: DraftReview) -> Iterator[dict[str, str]]:
+def _stated_sources(report: Report, review: PaperReview) -> Iterator[dict[str, str]]:
     """Yield an entry for `Edition.typed` for each hand-entered total, naming who entered it."""
     facts = ReportFacts(ReportScope.of_report(report))
     for placed in review.stated:

@@ -3,10 +3,11 @@
 import re
 from dataclasses import dataclass
 
-from daibiao.papers.reports.check_results import CheckedSentence
+from daibiao.papers.reports.check_results import CheckedSentence, ValueVerdict
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.drafts.review import DraftReview, OpenPlace
+from daibiao.papers.reports.drafts.open_places import OpenPlace
 from daibiao.papers.reports.reader.paper import name_figures
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.uploads.renewing.numbers import counts_nothing
 
 _STOP = re.compile("[。！？；\n]")
@@ -28,7 +29,7 @@ class TypedNumber:
 
 
 def numbers_needing_source(
-    review: DraftReview, source: PaperSource | None = None
+    review: PaperReview, source: PaperSource | None = None
 ) -> list[TypedNumber]:
     """Return the typed numbers that state a fact: not targets, rules or 一个 as an article."""
     if not review.loose:
@@ -39,6 +40,12 @@ def numbers_needing_source(
         for binding in name_figures(text)
         if counts_nothing(text, binding) or binding.selection.plan
     }
+    agreeing = {
+        (sentence.start + value.start, sentence.start + value.end)
+        for sentence in review.sentences
+        for value in sentence.values
+        if value.verdict is ValueVerdict.AGREES and value.facts
+    }
     numbers = []
     for place in review.loose:
         sentence = next((s for s in review.checked if s.start <= place.start < s.end), None)
@@ -48,7 +55,7 @@ def numbers_needing_source(
         else:
             is_article = place.text in _ARTICLES and after[:1].isalpha()
             is_needed = place.start not in exempt and not is_article
-            is_needed = is_needed and (place.start, place.end) not in review.agreeing
+            is_needed = is_needed and (place.start, place.end) not in agreeing
         if is_needed:
             is_lent = bool(source and source.lent_number(text, place.start, place.end))
             numbers.append(TypedNumber(place, before, after, sentence, is_lent and not sentence))

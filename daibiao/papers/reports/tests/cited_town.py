@@ -14,7 +14,8 @@ from daibiao.papers.reports.assistant.returned_texts import (
 from daibiao.papers.reports.assistant.second_readings import request_for_links, take_answer
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection, drafted
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception

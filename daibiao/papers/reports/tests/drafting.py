@@ -12,8 +12,10 @@ from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
 from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, decide
+from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Suggestion
@@ -97,3 +99,10 @@ def retype(report: Report, old: str, new: str) -> None:
     draft = Draft(tuple(paragraphs))
     assert draft != before
     save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
+
+
+def choose_figure(report: Report, words: str, code: str) -> None:
+    """Link the blank or number with these words to a figure, as its card does."""
+    span = next(row.span for row in review_of(report).rows if row.words == words)
+    answers = TableAnswers(version=report.version, chosen={span: OPERAND + code})
+    take_answers(report=report, answers=answers, by=OPERATOR)

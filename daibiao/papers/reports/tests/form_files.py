@@ -5,10 +5,10 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.export.word_files import filled_file, store_upload
-from daibiao.papers.reports.filling.paper_scope import propose_span, propose_subject, scope_of
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.scopes.paper_scope import propose_span, propose_subject, scope_of
 from daibiao.papers.reports.uploads.reader import read_template
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form, rows_in

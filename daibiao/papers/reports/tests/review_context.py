@@ -1,11 +1,21 @@
 """The counted values against which a draft is reviewed."""
 
+from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
 
+from daibiao.core.places.models import Township
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.chip_values import ShownChip, shown_chips
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
+from tests.support.builders import a_township
 
 
 def figure(code: str, name: str, unit: str, value: int | Decimal | None) -> FigureValue:
@@ -23,3 +33,14 @@ def context_with_trainings(trainings: int | None = 14) -> ReportContext:
     return ReportContext(
         known=known, year=2025, cut_off=date(2025, 11, 20), values={f.code: f for f in figures}
     )
+
+
+def review(draft: Draft, dismissed: Collection[str] = ()) -> PaperReview:
+    """Review the draft for a town without records."""
+    town = Township.objects.first() or a_township()
+    facts = ReportFacts(ReportScope(town, Period.year(2025)))
+    return PaperReview(Document(draft), facts, 2025, dismissed=dismissed)
+
+
+def changed_chips(draft: Draft, context: ReportContext) -> list[ShownChip]:
+    return [shown for shown in shown_chips(draft, context) if shown.is_changed]

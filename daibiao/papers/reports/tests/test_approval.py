@@ -10,7 +10,7 @@ from daibiao.papers.reports.actions import take_back
 from daibiao.papers.reports.assistant.returned_texts import apply_changes
 from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
 from daibiao.papers.reports.models import ApprovalStep
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.approval import (
     add_remark,
     decide_on,

@@ -3,9 +3,8 @@
 import pytest
 
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.signing.editions import sign_off_blockers
-from daibiao.papers.reports.tests.review_context import context_with_trainings
+from daibiao.papers.reports.tests.review_context import review
 
 
 @pytest.mark.parametrize(
@@ -20,7 +19,8 @@ from daibiao.papers.reports.tests.review_context import context_with_trainings
         ("D101", "开展##paidbegin##创建活动。", True),
     ],
 )
+@pytest.mark.django_db
 def test_only_a_proven_fault_blocks_a_sign_off(code: str, text: str, *, blocks: bool) -> None:
-    reviewed = review(Draft((Paragraph("body", (text,)),)), context_with_trainings())
+    reviewed = review(Draft((Paragraph("body", (text,)),)))
     assert code in {remark.finding.code for remark in reviewed.heeded}
     assert bool(sign_off_blockers(reviewed)) is blocks

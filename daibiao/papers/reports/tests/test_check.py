@@ -13,7 +13,8 @@ from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChang
 from daibiao.papers.reports.editing.sentence_facts import likely_facts, set_fact
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report, StatedFact
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.cited_town import (
     SPEAKER,
     a_cited_report,

@@ -13,7 +13,7 @@ from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, 
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import reader_of
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
@@ -79,11 +79,11 @@ def book(module_transaction: None) -> FactBook:
         budget=1_340_000,
         completed_on=date(2025, 7, 24),
     )
-    return PeriodRecords.of(ReportFacts(ReportScope(town, YEAR))).book
+    return period_records(ReportFacts(ReportScope(town, YEAR))).book
 
 
 def fact_with(book: FactBook, words: str) -> Fact:
-    known = PeriodRecords.of(book.facts).records.index.facts
+    known = period_records(book.facts).records.index.facts
     return next(fact for fact in known if words in fact.text)
 
 

@@ -23,7 +23,8 @@ from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import FactSheet, RecordNote, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.cited_town import (
     SPEAKER,

@@ -11,8 +11,9 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_lin
 from daibiao.papers.reports.drafts.typed_text import NoDraft, from_lines
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.figure_search import ask_figures
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.papers.reports.tests.drafting import signed
 from daibiao.records.households.models import Visit

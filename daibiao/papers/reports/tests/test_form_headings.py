@@ -10,11 +10,11 @@ from daibiao.core.places.models import District, Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.paper_scope import propose_subject, scope_of
 from daibiao.papers.reports.filling.rescoping import rescope_report
 from daibiao.papers.reports.reader.tables.card_names import card_names
 from daibiao.papers.reports.reader.tables.form_cells import is_heading
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
+from daibiao.papers.reports.scopes.paper_scope import propose_subject, scope_of
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.form_files import start_form
 from daibiao.papers.reports.tests.small_town import (

@@ -12,7 +12,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -33,12 +33,12 @@ from daibiao.papers.reports.filling.lists.choices import (
 from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.papers_for_each import papers_of
 from daibiao.papers.reports.filling.rescoping import rescope_report
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, spans
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.uploads.reader import read_template
@@ -184,7 +184,7 @@ def test_choices_change_the_rows_and_the_next_paper_has_them(town: Township, end
 def test_a_form_is_filled_again_for_the_next_quarter(town: Township, ending: str) -> None:
     sketch = "2025年第一季度统计表\n项目|本季度|本年累计\n甲项||"
     report = start_form(town, build_form(sketch, ending), 2025)
-    blanks = (row for row in table_of(report).rows if row.words == "__")
+    blanks = (row for row in review_of(report).rows if row.words == "__")
     chosen = {row.span: f"{OPERAND}suggestions.received" for row in blanks}
     take_answers(report=report, answers=TableAnswers(version=1, chosen=chosen), by=OPERATOR)
     span = next(one for one in spans(town, 2025, YEAR) if one.key == "q3")

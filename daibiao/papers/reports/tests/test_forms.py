@@ -11,14 +11,14 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.kinds import KINDS
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.queries import load_draft_context
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.signing.overlap import shared_share
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
 from daibiao.papers.reports.writing.outlines.form import PaperOutline, parts_in
@@ -88,9 +88,7 @@ def test_built_in_paper_has_its_parts_and_no_findings(
     form: PaperOutline, scope: ReportScope
 ) -> None:
     paper = draft_paper(form, scope_for(form, scope))
-    reviewed = review(
-        paper.draft, load_draft_context(paper.draft, ReportFacts(paper.facts.scope), 2025)
-    )
+    reviewed = PaperReview(Document(paper.draft), ReportFacts(paper.facts.scope), 2025)
     assert not BROKEN.search(paper.draft.text)
     assert [
         p.name for p, is_in in parts_in(form.slug, BY_SLUG, paper.draft.text) if not is_in

@@ -12,7 +12,8 @@ from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import signed
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion

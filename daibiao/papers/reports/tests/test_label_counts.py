@@ -7,13 +7,13 @@ from daibiao.figures.label_classifier import load_model
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.figures.subperiods import THIS_YEAR
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
 from daibiao.papers.reports.reader.label_counts import (
     BlankContext,
     change_code,
     links_of_label,
     share_code_in,
 )
+from daibiao.papers.reports.scopes.paragraph_scope import ParagraphScope, whole_period_code
 
 OWN = "query.deputies@level=township"
 WOMEN = f"{OWN}@sex=female"

@@ -3,13 +3,15 @@
 from dataclasses import replace
 from datetime import date
 
+import pytest
+
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.fixes import apply_fix, remove_marks
-from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import renew
-from daibiao.papers.reports.tests.review_context import context_with_trainings
+from daibiao.papers.reports.tests.review_context import context_with_trainings, review
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
 from daibiao.papers.reports.uploads.renewing.source_town import NOT_OURS
@@ -124,12 +126,11 @@ def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None
     assert [place.text for place in known.open] == ["2026年1月8日"]
 
 
+@pytest.mark.django_db
 def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     past = f"{TITLE}认真学习。4月12日，视察农田，组织培训XX场次。坚持不懈。"
     draft = draft_of(compose(past, context_with_trainings()))
-    (remark,) = [
-        r for r in review(draft, context_with_trainings()).remarks if r.finding.kind == KIND
-    ]
+    (remark,) = [r for r in review(draft).remarks if r.finding.kind == KIND]
     assert remark.finding.level == "error"
     kept, gone = remove_marks(draft, remark.finding), apply_fix(draft, remark.finding)
     assert kept is not None
@@ -139,18 +140,20 @@ def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     assert gone.paragraphs[-1].text == "认真学习。坚持不懈。"
 
 
+@pytest.mark.django_db
 def test_open_blank_is_reported_once() -> None:
     report = compose(f"{TITLE}投入资金XX万元，由XXX同志任组长。", context_with_trainings())
     assert [place.text for place in report.open] == ["XX万元", "XXX"]
     assert [f for f in report.findings if f.kind == "leftover_placeholder"] == []
-    looked_at = review(draft_of(report), context_with_trainings())
+    looked_at = review(draft_of(report))
     assert len(looked_at.open) == len(report.open)
     assert [r for r in looked_at.remarks if r.finding.kind == "leftover_placeholder"] == []
 
 
+@pytest.mark.django_db
 def test_hand_typed_number_is_listed_without_a_finding() -> None:
     """It is listed beside the sheet, and the sign-off asks where it comes from."""
-    looked_at = review(Draft((Paragraph("body", ("联系农户300户。",)),)), context_with_trainings())
+    looked_at = review(Draft((Paragraph("body", ("联系农户300户。",)),)))
     assert [place.text for place in looked_at.loose] == ["300户"]
     assert looked_at.remarks == ()
 
@@ -162,11 +165,12 @@ def test_a_rough_share_and_a_caption_are_asked_about() -> None:
     assert new.replace(MARK, "").endswith("法定的三分之二。\n图1【待核】 代表接待选民")
 
 
+@pytest.mark.django_db
 def test_continuation_is_marked_and_each_sentence_is_reported_once() -> None:
     passage = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
     report = compose(TITLE + passage, context_with_trainings())
     assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
-    remarks = review(draft_of(report), context_with_trainings()).remarks
+    remarks = review(draft_of(report)).remarks
     assert [remark.finding.kind for remark in remarks] == [KIND] * 2
 
 
@@ -187,7 +191,7 @@ def test_a_third_town_below_the_title_is_asked_about() -> None:
     report = compose(
         f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团", context_with_trainings()
     )
-    (place,) = review(draft_of(report), context_with_trainings()).open
+    (place,) = open_places(draft_of(report))
     assert (place.text, place.why) == ("白沙镇", NOT_OURS)
 
 
@@ -197,7 +201,7 @@ def test_a_speaker_without_an_office_is_asked_about_too() -> None:
         context_with_trainings(),
         town=TownSetting(names={"代表苏文海": (Named("person", "苏文海"),)}),
     )
-    place, _ = review(draft_of(compose(past, asked)), asked).open
+    place, _ = open_places(draft_of(compose(past, asked)))
     assert (place.text, place.why) == ("才让东智", "请写明由谁报告")
 
 

@@ -7,7 +7,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.actions import VersionedSpan, bind_place
 from daibiao.papers.reports.assistant.linking import request as requests
 from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
@@ -15,19 +14,20 @@ from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.value_answers import TableAnswers, rows_of, take_answers
+from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     checked,
     link_request_of,
     read_again,
 )
-from daibiao.papers.reports.tests.drafting import retype, text_of
+from daibiao.papers.reports.tests.drafting import choose_figure, retype, text_of
 from daibiao.papers.reports.tests.small_town import YEAR, town
 from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import OPERATOR, a_township, a_training
@@ -312,9 +312,7 @@ def test_a_models_link_stands_above_the_programs_filling(
 
 def test_a_figure_that_the_clerk_put_in_outlasts_an_answer(town: Township) -> None:
     report = stored(town, "坐进课堂的代表有XX人次。")
-    start = text_of(report).index("XX")
-    place = VersionedSpan(report.version, start, start + len("XX人次"))
-    bind_place(report=report, place=place, code="training.attendances_deputies", by=OPERATOR)
+    choose_figure(report, "XX人次", "training.attendances_deputies")
     answer(report, f"{VISITORS}|298")
     (value,) = checked(report, "课堂")[0].values
     assert (value.words, value.verdict, value.linker) == ("10人次", AGREES, CLERK)
@@ -329,7 +327,7 @@ def test_written_numbers_are_never_rewritten_and_a_link_outlasts_their_correctio
     assert [placed.chip.code for placed in draft_of_report(report).chips] == []
     sentence = checked(report, "看水")[0]
     assert "6月12日" in sentence.problems[0].message
-    span = next(row.span for row in rows_of(report) if row.words == "18条")
+    span = next(row.span for row in review_of(report).rows if row.words == "18条")
     take_answers(
         report=report, answers=TableAnswers(version=report.version, corrected=span), by=OPERATOR
     )

@@ -10,7 +10,8 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.papers.reports.tests.drafting import signed
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED

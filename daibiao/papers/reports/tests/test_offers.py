@@ -9,19 +9,16 @@ from daibiao.core.places.models import Township
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.offer_marks import with_offers
-from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
-from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.rescoping import rescope_paragraph
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.models import Report, StatedFact
-from daibiao.papers.reports.reader.phrases import ChoiceSource
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.scopes.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, town
 from daibiao.records.congress.models import Session
@@ -59,13 +56,6 @@ def facts(recorded_town: Township) -> ReportFacts:
     return ReportFacts(ReportScope(recorded_town, YEAR))
 
 
-def blanks_of(
-    facts: ReportFacts, words: str, meant: dict[str, dict[str, ChoiceSource]]
-) -> OpenBlanks:
-    composed, _ = renew_for(facts.scope, 2025, TITLE + words)
-    return OpenBlanks.of(composed, draft_of(composed), facts, {}, meant)
-
-
 def stored(town: Township, words: str) -> Report:
     start = ReportStart(township=town, year=2025, period=YEAR, words=TITLE + words)
     return start_report(start=start, by=OPERATOR)
@@ -100,19 +90,19 @@ def values_of(town: Township, words: str) -> list[CheckedValue]:
     ],
 )
 def test_the_likely_offers_of_a_paragraph(facts: ReportFacts, words: str, written: str) -> None:
-    blanks = blanks_of(facts, words, {})
-    draft, spans = with_offers(blanks.draft, (row for row, _ in blanks.rows), as_plain_numbers=True)
+    review = review_of(stored(facts.scope.town, words), facts)
+    draft, spans = with_offers(review.draft, review.blank_rows, as_plain_numbers=True)
     assert draft.text == TITLE + written
     assert all(
         draft.text[start].isdecimal() and draft.text[end] in "，、。" for start, end in spans
     )
 
 
-def test_her_earlier_choice_comes_first_and_a_row_knows_its_place(facts: ReportFacts) -> None:
-    meant = {"坐在一起的有□名": {"deputies.persons": ChoiceSource.OWN}}
-    [(row, span)] = blanks_of(facts, "坐在一起的有XX名。", meant).rows
+def test_an_earlier_choice_is_offered_first(town: Township) -> None:
+    report = stored(town, "坐在一起的有XX名。")
+    remember_figure(township=town, phrase="坐在一起的有□名", code="deputies.persons", by=OPERATOR)
+    (row,) = review_of(report).blank_rows
     assert (row.offers[0].words, row.offers[0].is_likely) == ("5名", True)
-    assert span == (len(TITLE) + 6, len(TITLE) + 9)
 
 
 def test_a_paragraph_keeps_the_rows_that_she_gave_it(town: Township) -> None:
@@ -129,7 +119,7 @@ def test_a_paragraph_keeps_the_rows_that_she_gave_it(town: Township) -> None:
         assert text_of(report).endswith(
             f"收到建议{filled}，其中交通方面XX件。\n共收到代表建议5件。"
         )
-        assert table_of(report).rows[0].offers[0].words == offered
+        assert review_of(report).rows[0].offers[0].words == offered
 
 
 def test_a_typed_number_follows_its_paper(town: Township) -> None:
@@ -188,5 +178,5 @@ def test_disputes_beside_deputies_may_be_theirs_or_the_towns(town: Township) -> 
     ],
 )
 def test_another_part_is_no_whole(town: Township, words: str, offers: list[str]) -> None:
-    share = max(table_of(stored(town, words)).rows, key=lambda row: row.start)
+    share = max(review_of(stored(town, words)).rows, key=lambda row: row.start)
     assert [offer.words for offer in share.offers[:1]] == offers

@@ -15,7 +15,7 @@ from daibiao.papers.reports.facts.details import QuotingKind, text
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.stories.repeats import (
     COPY,
     QUOTATION,

@@ -3,8 +3,6 @@
 from dataclasses import replace
 from decimal import Decimal
 
-from daibiao.papers.reports.drafts.conversion import draft_of
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
@@ -49,15 +47,6 @@ def test_number_of_one_place_is_not_replaced_by_the_town_total() -> None:
     assert report.open[0].alternatives[0] == "reception.visitors"
     assert "收到代表建议20件" in report.text
     assert "4.5万元" in report.text
-
-
-def test_the_draft_gives_the_same_reason_and_offers_the_figure() -> None:
-    report = compose(OWN + "接待选民45人次。", asked())
-    seen = review(draft_of(report), asked())
-    (place,) = seen.open
-    assert not seen.remarks
-    assert place.why == report.open[0].why
-    assert place.offers[0] == "reception.visitors"
 
 
 def test_rate_of_an_outlier_stays_open() -> None:

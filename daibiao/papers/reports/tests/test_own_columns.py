@@ -9,7 +9,7 @@ from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, tabbed, town
 from daibiao.records.congress.models import DeputyReport
 from daibiao.records.events.models import Event, EventKind

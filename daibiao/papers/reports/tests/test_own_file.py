@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
 from daibiao.papers.reports.tests.word_files import document_of

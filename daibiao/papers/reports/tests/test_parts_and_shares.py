@@ -7,11 +7,11 @@ import pytest
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.evidence.proofs import SentenceGround, assess_sentences
-from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
+from daibiao.papers.reports.tests.review_context import changed_chips, review
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
@@ -93,18 +93,19 @@ def test_money_is_rounded_and_not_called_wrong(yuan: int, words: str) -> None:
     values = with_values({"funds.spent": yuan}, "元")
     report = compose("支出活动经费2.6万元。", values)
     assert (report.text, report.findings) == (f"支出活动经费{words}万元。", ())
-    assert review(draft_of(report), values).changed == ()
+    assert changed_chips(draft_of(report), values) == []
 
 
 def test_a_stored_exact_amount_has_not_changed() -> None:
     draft = draft_with("支出活动经费", Chip("funds.spent", "3.031", "万"), "万元。")
-    assert review(draft, with_values({"funds.spent": 30310})).changed == ()
-    assert review(draft, with_values({"funds.spent": 40310})).changed[0].now == "4.03"
+    assert changed_chips(draft, with_values({"funds.spent": 30310})) == []
+    assert changed_chips(draft, with_values({"funds.spent": 40310}))[0].now == "4.03"
 
 
+@pytest.mark.django_db
 def test_sources_are_asked_for_facts_only_and_with_their_sentence() -> None:
     draft = draft_with("搭建一个平台。全镇新增车位410个，群众满意。明年计划新建路灯50盏。")
-    asked = numbers_needing_source(review(draft, sample_context()))
+    asked = numbers_needing_source(review(draft))
     assert [(n.before, n.place.text, n.after) for n in asked] == [
         ("全镇新增车位", "410个", "，群众满意")
     ]

@@ -11,9 +11,9 @@ from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import OPERAND, TableAnswers, take_answers
 from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.form_files import file_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, tabbed, template, town
@@ -72,7 +72,7 @@ def test_the_sign_comes_and_goes_with_a_linked_rate(town: Township) -> None:
 @pytest.mark.slow
 def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
     report = template(ReportScope(town, YEAR), tabbed("统计表/项目|数量/甲项|__"))
-    chosen = {table_of(report).rows[0].span: f"{OPERAND}sessions.attendance_rate"}
+    chosen = {review_of(report).rows[0].span: f"{OPERAND}sessions.attendance_rate"}
     answers = TableAnswers(version=report.version, chosen=chosen)
     take_answers(report=report, answers=answers, by=OPERATOR)
     assert text_of(report).endswith("甲项\t100%")

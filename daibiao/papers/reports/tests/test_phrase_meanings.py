@@ -9,12 +9,13 @@ from daibiao.core.audit.models import Entry
 from daibiao.core.places.models import County, Township
 from daibiao.figures.codes import measure_of
 from daibiao.papers.reports.actions import VersionedSpan, bind_place
-from daibiao.papers.reports.drafts.review import OpenPlace
 from daibiao.papers.reports.facts.phrase_meanings import remember_figure
+from daibiao.papers.reports.facts.town_setting import remembered_for
 from daibiao.papers.reports.models import Meaning, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.phrases import ChoiceSource, phrase_at, phrases_of
-from daibiao.papers.reports.tests.drafting import signed
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.tests.drafting import choose_figure, signed
 from daibiao.text.prose.quantities.slots import find_slots
 from tests.support.builders import OPERATOR, a_county, a_report, a_township, a_training
 
@@ -30,15 +31,15 @@ def town(db: None) -> Township:
     return a_township(county=a_county())
 
 
-def the_place(report: Report) -> OpenPlace:
-    looked_at = review_of(report)
-    return next(p for p in (*looked_at.open, *looked_at.loose) if "期" in p.text)
+def chosen_before(report: Report) -> list[tuple[str, str]]:
+    """Return the figures that the blank is offered from earlier choices, each with who chose it."""
+    a_training(report.place)
+    (blank,) = review_of(report).blank_rows
+    return [(offer.fact.key, offer.chosen_before) for offer in blank.offers if offer.chosen_before]
 
 
 def choose(report: Report, code: str = CODE) -> None:
-    place = the_place(report)
-    here = VersionedSpan(report.version, place.start, place.end)
-    bind_place(report=report, place=here, code=code, by=OPERATOR)
+    choose_figure(report, "XX期", code)
 
 
 def a_neighbour(town: Township, county: County | None = None) -> Township:
@@ -68,20 +69,19 @@ def test_a_chosen_figure_fills_the_same_wording_once_its_paper_is_signed(town: T
 
 def test_choice_is_shared_within_the_county(town: Township) -> None:
     teach(town)
-    assert the_place(a_report(a_neighbour(town), PAST)).meant == {CODE: ChoiceSource.COUNTY}
+    assert chosen_before(a_report(a_neighbour(town), PAST)) == [(CODE, ChoiceSource.COUNTY)]
 
 
 def test_choice_is_not_shared_with_another_county(town: Township) -> None:
     teach(town)
     stranger = a_neighbour(town, a_county("远川县"))
-    assert the_place(a_report(stranger, PAST)).meant == {}
+    assert chosen_before(a_report(stranger, PAST)) == []
 
 
 def test_own_choice_precedes_the_countys(town: Township) -> None:
     for township, code in ((town, CODE), (a_neighbour(town), "activities.held")):
         remember_figure(township=township, phrase=PHRASE, code=code, by=OPERATOR)
-    place = the_place(a_report(town, PAST))
-    assert list(place.meant.items()) == [
+    assert list(remembered_for(town, None)[PHRASE].items()) == [
         (CODE, ChoiceSource.OWN),
         ("activities.held", ChoiceSource.COUNTY),
     ]
@@ -111,7 +111,7 @@ def test_a_choice_from_an_earlier_release_loses_its_rows_and_only_offers(town: T
     Meaning.objects.create(township=town, phrase="收集群众意见□条", code="opinions.at_reception")
     migration.drop_rows(apps, None)
     assert {*Meaning.objects.values_list("code", flat=True)} == {CODE, "opinions.received"}
-    assert the_place(a_report(town, PAST)).meant == {CODE: ChoiceSource.UNSIGNED}
+    assert chosen_before(a_report(town, PAST)) == [(CODE, ChoiceSource.UNSIGNED)]
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,8 @@ import pytest
 from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.filling.paper_scope import propose_span, propose_subject, subjects_of
 from daibiao.papers.reports.periods import spans_of, term_span
+from daibiao.papers.reports.scopes.paper_scope import propose_span, propose_subject, subjects_of
 from daibiao.papers.reports.tests.small_town import YEAR, recorded_town, tabbed, town
 from tests.support.builders import a_village
 

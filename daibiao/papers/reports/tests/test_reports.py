@@ -15,7 +15,9 @@ from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.tests.drafting import choose_figure
 from tests.support.builders import OPERATOR, a_township, a_training
 
 pytestmark = pytest.mark.django_db
@@ -133,10 +135,8 @@ def test_fix_from_a_stale_page_changes_nothing(report: Report) -> None:
 
 @pytest.mark.slow
 def test_an_open_place_is_filled_with_a_figure_and_its_own_measure_word(report: Report) -> None:
-    chip = actions.bind_place(
-        report=report, place=place(report, "XX期"), code="training.sessions", by=OPERATOR
-    )
-    assert chip == Chip("training.sessions", "1")
+    choose_figure(report, "XX期", "training.sessions")
+    assert draft_of_report(report).chips[-1].chip == Chip("training.sessions", "1")
     assert "编发简报1期" in text(report)
     assert not review_of(fresh(report)).open
 
@@ -155,10 +155,11 @@ def test_a_chip_is_given_another_figure_or_none(report: Report) -> None:
 
 
 def test_a_rate_without_a_base_fills_nothing(report: Report) -> None:
+    start = text(report).index("1场次")
     with pytest.raises(NoNumber):
         actions.bind_place(
             report=report,
-            place=place(report, "XX期"),
+            place=VersionedSpan(1, start, start + 1),
             code="suggestions.satisfaction_rate",
             by=OPERATOR,
         )

@@ -18,13 +18,13 @@ from daibiao.papers.reports.filling.rescoping import (
     links_for,
     rescope_report,
 )
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
-from daibiao.papers.reports.filling.value_table import SUGGESTED
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.queries import document_of, draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.value_rows import SUGGESTED
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, template, town
 from tests.support.builders import OPERATOR
@@ -58,13 +58,13 @@ def test_another_period_fills_the_blanks_anew_and_leaves_what_was_written(town: 
 @pytest.mark.slow
 def test_another_deputy_gets_her_numbers_and_is_offered_her_name(town: Township) -> None:
     report = template(of_deputy(town, "周林"), OWN_REPORT.format("XXX", "XX", "XX"))
-    row = table_of(report).rows[0]
+    row = review_of(report).rows[0]
     assert row.suggestion == "周林"
     answers = TableAnswers(version=report.version, chosen={row.span: row.first_key})
     take_answers(report=report, answers=answers, by=OPERATOR)
     assert text_of(report) == OWN_REPORT.format("周林", 2, 3)
     assert rescoped(report, of_deputy(town, "吴梅")) == OWN_REPORT.format("XXX", 1, 3)
-    assert table_of(report).rows[0].suggestion == "吴梅"
+    assert review_of(report).rows[0].suggestion == "吴梅"
 
 
 def test_each_deputy_gets_a_paper_with_the_unknown_left_open(town: Township) -> None:
@@ -85,7 +85,7 @@ def test_a_groups_name_is_a_blank_again_for_the_next_group(town: Township) -> No
     first, second = Group.objects.filter(township=town).order_by("pk")
     report = template(ReportScope(town, YEAR, "groups", first.pk), "XX代表小组总结\n提出建议XX件。")
     answers = TableAnswers(
-        version=report.version, chosen={table_of(report).rows[0].span: SUGGESTED}
+        version=report.version, chosen={review_of(report).rows[0].span: SUGGESTED}
     )
     take_answers(report=report, answers=answers, by=OPERATOR)
     assert text_of(report) == "第一代表小组总结\n提出建议3件。"
@@ -99,7 +99,7 @@ def test_the_former_deputys_name_brings_none_of_his_numbers(town: Township) -> N
     text = "履职情况\n{}代表提出建议{}件，好点子有{}件。"
     scope = of_deputy(town, "周林")
     report = template(scope, text.format("XXX", "XX", "XX"))
-    name, ideas, _ = table_of(report).rows
+    name, ideas, _ = review_of(report).rows
     chosen = {name.span: SUGGESTED, ideas.span: f"={RECEIVED}@of={scope.subject.value}"}
     take_answers(
         report=report, answers=TableAnswers(version=report.version, chosen=chosen), by=OPERATOR

@@ -1,14 +1,20 @@
-from dataclasses import replace
+import pytest
 
 from daibiao.papers.reports.drafts.chip_values import refresh_chips, verify_chips
 from daibiao.papers.reports.drafts.conversion import chip_and_unit, draft_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.papers.reports.drafts.review import DraftReview, open_places, review
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.tests.review_context import context_with_trainings
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.tests.review_context import (
+    changed_chips,
+    context_with_trainings,
+    review,
+)
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 
+pytestmark = pytest.mark.django_db
 PAST = """\
 XXX镇2024年人大工作报告
 ——2024年12月20日在XXX镇第十九届人民代表大会第四次会议上
@@ -32,7 +38,7 @@ def body(*pieces: str | Chip) -> Draft:
     return Draft((Paragraph("body", pieces),))
 
 
-def quotes(looked_at: DraftReview) -> list[str]:
+def quotes(looked_at: PaperReview) -> list[str]:
     return [remark.finding.quote for remark in looked_at.heeded]
 
 
@@ -77,51 +83,37 @@ def test_a_lead_and_its_paragraph_are_set_apart() -> None:
 
 
 def test_uncountable_blanks_stay_open_without_a_guessed_reason() -> None:
-    looked_at = review(
-        written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"),
-        context_with_trainings(),
-    )
+    looked_at = review(written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"))
     assert [place.text for place in looked_at.open] == ["XX期", "XX次"]
-    assert not any(place.why for place in looked_at.open)
+    assert [place.why for place in looked_at.open] == ["", ""]
     assert [one.start for one in open_places(looked_at.draft)] == [
         one.start for one in looked_at.open
     ]
 
 
 def test_a_number_without_a_figure_counts_as_open_until_it_is_checked() -> None:
-    marked = review(body(f"植树1500棵{UNCHECKED}。"), context_with_trainings())
+    marked = review(body(f"植树1500棵{UNCHECKED}。"))
     assert [place.text for place in marked.open] == ["1500棵"]
-    checked = review(body("植树1500棵。"), context_with_trainings())
+    checked = review(body("植树1500棵。"))
     assert not checked.open
     assert [place.text for place in checked.loose] == ["1500棵"]
 
 
 def test_a_lost_mark_stays_open_too() -> None:
-    assert [p.text for p in review(body(f"植树{UNCHECKED}。"), context_with_trainings()).open] == [
-        UNCHECKED
-    ]
+    assert [p.text for p in review(body(f"植树{UNCHECKED}。")).open] == [UNCHECKED]
 
 
 def test_open_places_are_open_on_the_paper() -> None:
-    looked_at = review(
-        written("青山镇2025年工作报告\n编发工作简报XX期。\n"), context_with_trainings()
-    )
+    looked_at = review(written("青山镇2025年工作报告\n编发工作简报XX期。\n"))
     paper = paper_of(looked_at.draft, [(p.start, p.end) for p in looked_at.open])
     assert paper.open_blanks() == ["XX期"]
 
 
-def test_a_figure_is_offered_for_a_typed_number() -> None:
-    looked_at = review(body("组织代表培训21场次。"), context_with_trainings())
-    assert looked_at.loose[0].offers[0] == "training.sessions"
-
-
 def test_stale_chip_is_flagged_and_refreshed() -> None:
     draft = written()
-    looked_at = review(draft, context_with_trainings(15))
-    assert [(s.placed.chip.text, s.now, s.unit) for s in looked_at.changed] == [
-        ("14", "15", "场次")
-    ]
-    assert not [r for r in looked_at.remarks if r.finding.code == "N101"]
+    changed = changed_chips(draft, context_with_trainings(15))
+    assert [(s.placed.chip.text, s.now, s.unit) for s in changed] == [("14", "15", "场次")]
+    assert not [r for r in review(draft).remarks if r.finding.code == "N101"]
     again, changes = refresh_chips(draft, context_with_trainings(15))
     assert "组织培训15场次" in again.text
     assert [(c.name, c.old, c.new, c.unit) for c in changes] == [("举办培训", "14", "15", "场次")]
@@ -131,12 +123,12 @@ def test_stale_chip_is_flagged_and_refreshed() -> None:
 def test_chip_without_a_current_value_is_unchanged() -> None:
     draft = written()
     assert "培训14场次" in refresh_chips(draft, context_with_trainings(None))[0].text
-    assert not review(draft, context_with_trainings(None)).changed
+    assert not changed_chips(draft, context_with_trainings(None))
 
 
 def test_unambiguous_fault_is_fixed_and_chips_stay() -> None:
     draft = body("布署培训", Chip("training.sessions", "14"), "场次，植树植树造林。")
-    looked_at = review(draft, context_with_trainings())
+    looked_at = review(draft)
     remark = next(r for r in looked_at.remarks if r.finding.quote == "布署")
     assert remark.mended is not None
     assert remark.mended.text.startswith("部署培训14场次")
@@ -146,22 +138,20 @@ def test_unambiguous_fault_is_fixed_and_chips_stay() -> None:
 def test_duplicate_paragraph_has_a_one_click_fix() -> None:
     line = "组织代表视察三次，提出意见二十条，均已转交办理。"
     draft = Draft((Paragraph("body", (line,)), Paragraph("body", (line,))))
-    remark = next(
-        r for r in review(draft, context_with_trainings()).remarks if r.finding.code == "R101"
-    )
+    remark = next(r for r in review(draft).remarks if r.finding.code == "R101")
     assert remark.mended is not None
     assert remark.mended.text == line
-    again = review(remark.mended, context_with_trainings()).remarks
+    again = review(remark.mended).remarks
     assert "R101" not in [one.finding.code for one in again]
 
 
 def test_dismissed_finding_is_recognised_after_paragraphs_move() -> None:
     draft = body("布署全年工作。")
-    remark = review(draft, context_with_trainings()).remarks[0]
+    remark = review(draft).remarks[0]
     moved = Draft((Paragraph("body", ("新的一段。",)), *draft.paragraphs))
-    looked_at = review(moved, context_with_trainings(), {remark.identity})
+    looked_at = review(moved, {remark.identity})
     assert remark.identity in {r.identity for r in looked_at.kept}
-    changed = review(body("布署全年的工作。"), context_with_trainings(), {remark.identity})
+    changed = review(body("布署全年的工作。"), {remark.identity})
     assert not changed.kept
 
 
@@ -184,13 +174,6 @@ def test_a_number_and_its_measure_word_are_set_apart() -> None:
 
 
 def test_empty_draft_has_no_review_items() -> None:
-    looked_at = review(Draft(()), context_with_trainings())
+    looked_at = review(Draft(()))
     assert (looked_at.open, looked_at.loose, looked_at.remarks) == ((), (), ())
     assert paper_of(Draft(())).blocks == ()
-
-
-def test_a_count_that_is_no_total_is_offered_with_its_reason() -> None:
-    context = context_with_trainings()
-    floor = replace(context.values["training.sessions"], unfilled="只登记了一部分")
-    looked_at = review(body("组织代表培训21场次。"), replace(context, values={floor.code: floor}))
-    assert "只登记了一部分" in looked_at.loose[0].why

@@ -14,11 +14,12 @@ from daibiao.papers.reports.filling.lists.choices import change_list, link_colum
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, load_lists
 from daibiao.papers.reports.filling.papers_for_each import SettledPaper
 from daibiao.papers.reports.filling.rescoping import rescope_report
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
+from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers, template_of
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.reader.tables.form_cells import is_footnote
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import list_todos
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, tabbed, template, town
 from daibiao.records.matters.models import Opinion, Suggestion
@@ -66,7 +67,7 @@ def by_hand(report: Report) -> Report:
 def answer(report: Report, typed: dict[int, str], linked: dict[int, str]) -> None:
     """Type into blanks and link others, each named by its position among all blanks."""
     report.refresh_from_db()
-    spans = [blank.span for blank in table_of(report).template.blanks]
+    spans = [blank.span for blank in template_of(review_of(report)).blanks]
     answers = TableAnswers(
         version=report.version,
         typed={spans[at]: words for at, words in typed.items()},
@@ -111,7 +112,7 @@ def test_a_groups_row_is_offered_its_own_numbers_alone(town: Township) -> None:
     form = "统计表/小组|代表人数||/|小计|男|女/第一代表小组|__|__|__/第二代表小组|__|__|__"
     report = by_hand(started(ReportScope(town, YEAR), form))
     assert text_of(report).endswith(tabbed("第一代表小组|2|__|__/第二代表小组|1|__|__"))
-    rows = table_of(report).rows
+    rows = review_of(report).rows
     assert [row.offers[0].words for row in rows[:2]] == ["1", "1"]
     assert all("@of=group." in one.link.operands[0].key for row in rows for one in row.offers)
 
@@ -154,7 +155,7 @@ def test_what_was_typed_for_one_deputy_is_confirmed_for_the_next(town: Township)
         assert text_of(report) == tabbed(
             f"代表登记卡/姓名|{name}|性别|女/特长|木工【待核】|届别|十八届/本人提出建议1件。"
         )
-    assert len(table_of(report).todos) == 1
+    assert len(list_todos(review_of(report))) == 1
 
 
 def test_a_blank_behind_the_towns_label_gets_its_name(town: Township) -> None:

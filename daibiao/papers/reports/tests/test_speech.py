@@ -14,7 +14,8 @@ from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,

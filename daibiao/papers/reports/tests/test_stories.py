@@ -16,7 +16,8 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.sign_off import NotConfirmed, SignOff, sign_off
 from daibiao.papers.reports.stories.achievements import is_shown_done
 from daibiao.papers.reports.stories.hints import hints_in

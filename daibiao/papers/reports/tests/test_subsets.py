@@ -18,7 +18,8 @@ from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import apply_edits
 from daibiao.papers.reports.uploads.renewing.numbers import number_edit

@@ -9,13 +9,13 @@ from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
-from daibiao.papers.reports.filling.value_choices import answers_for
-from daibiao.papers.reports.filling.value_table import RowGone, ValueRow
 from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import KeptFinding, Report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoKind, list_todos
+from daibiao.papers.reports.review.value_choices import answers_for
+from daibiao.papers.reports.review.value_rows import RowGone, ValueRow
 from daibiao.papers.reports.tests.drafting import signed, text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
 from tests.support.builders import OPERATOR
@@ -30,7 +30,7 @@ def paper(town: Township, words: str, **more: Any) -> Report:
 
 def rows(report: Report) -> list[ValueRow]:
     report.refresh_from_db()
-    return [row for row in table_of(report).rows if not row.is_routine]
+    return [row for row in review_of(report).rows if not row.is_routine]
 
 
 def states(report: Report) -> list[tuple[str, str]]:
@@ -52,9 +52,9 @@ def test_the_rows_that_need_her_come_first_and_a_wrong_number_is_corrected(town:
         ("2次", "已填上"),
         ("80棵", "没能核对"),
     ]
-    table, (wrong, blank, *_) = table_of(report), rows(report)
+    table, (wrong, blank, *_) = review_of(report), rows(report)
     assert (blank.before, blank.after) == ("新修水渠", "，栽树80棵")
-    assert [one.kind for one in table.todos] == [TodoKind.ERROR, TodoKind.BLANK]
+    assert [one.kind for one in list_todos(table)] == [TodoKind.ERROR, TodoKind.BLANK]
     counts = table.counts
     assert (counts.differing, counts.not_compared, counts.filled) == (1, 1, 1)
     assert press(report, corrected=wrong.span, typed={blank.span: " 2.5 "}) == 2
@@ -90,9 +90,9 @@ def test_a_choice_fills_the_blank_and_once_signed_settles_the_next_paper(town: T
 def test_a_day_is_taken_from_the_record_that_she_presses(town: Township) -> None:
     report = paper(town, "X月X日，大家聚在一起。")
     (row,) = rows(report)
-    table = table_of(report)
+    table = review_of(report)
     assert row.place
-    answers = answers_for("第八次会议", row.place, table.reader, table.ranker)
+    answers = answers_for("第八次会议", row.place, table)
     (operand,) = answers.offers[0].link.operands
     press(report, chosen={row.span: f"={operand.key} {operand.selector}"})
     assert text_of(report) == f"{TITLE}9月9日，大家聚在一起。"
@@ -101,7 +101,7 @@ def test_a_day_is_taken_from_the_record_that_she_presses(town: Township) -> None
 def test_a_cell_is_named_by_its_heading_and_a_doubt_has_its_words(town: Township) -> None:
     report = paper(town, "开展“夜访”活动。\n村\t甲项\t乙项\n柳湾村\t__\t__")
     assert [row.heading for row in rows(report) if row.words == "__"] == ["甲项", "乙项"]
-    doubted = table_of(report).todos[0]
+    doubted = list_todos(review_of(report))[0]
     assert (doubted.kind, text_of(report)[slice(*doubted.spans[0])]) == (TodoKind.BORROWED, "夜访")
 
 
@@ -117,7 +117,7 @@ def test_a_blank_is_left_as_it_is_and_opened_again(town: Township) -> None:
     report = paper(town, "新修水渠XX公里。")
     span = rows(report)[0].span
     press(report, left=[span])
-    assert (states(report), [*table_of(report).todos]) == ([("XX公里", "留空")], [])
+    assert (states(report), [*list_todos(review_of(report))]) == ([("XX公里", "留空")], [])
     assert not rows(report)[0].can_be_linked
     press(report, reopened=span)
     assert states(report) == [("XX公里", "待填")]
@@ -157,7 +157,7 @@ def test_an_answer_that_does_not_fit_its_row_changes_nothing(town: Township) -> 
 @pytest.mark.slow
 def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> None:
     report = paper(town, "开展“夜访百家”活动。开展党史学习教育。依法履职。")
-    named, ended = borrowed_rows(report, table_of(report).review)
+    named, ended = borrowed_rows(report, review_of(report))
     assert [(one.start, one.is_out_of_date) for one in (named, ended)] == [
         (len(TITLE), False),
         (len(f"{TITLE}开展“夜访百家”活动。"), True),
@@ -168,7 +168,7 @@ def test_a_borrowed_sentence_is_deleted_and_another_is_kept(town: Township) -> N
     keep_words(report=report, identities=named.identities.split(), by=OPERATOR)
     assert text_of(report) == f"{TITLE}开展“夜访百家”活动。依法履职。"
     assert [one.quote for one in KeptFinding.objects.filter(report=report)] == ["夜访百家"]
-    assert borrowed_rows(report, table_of(report).review) == []
+    assert borrowed_rows(report, review_of(report)) == []
     with pytest.raises(RowGone):
         take_alternative(report=report, choice=deletion.key, by=OPERATOR)
     with pytest.raises(RowGone):
@@ -181,7 +181,7 @@ def test_keeping_a_borrowed_name_takes_last_years_mark_off_its_sentence(town: To
     before = text_of(report)
     mark = "【去年的事，请核】"
     assert before.count(mark) == 2
-    (row,) = borrowed_rows(report, table_of(report).review)
+    (row,) = borrowed_rows(report, review_of(report))
     keep_words(report=report, identities=row.identities.split(), by=OPERATOR)
     assert text_of(report) == before.replace(mark, "", 1)
 

@@ -14,8 +14,9 @@ from daibiao.papers.reports.filling.file_purpose import (
     purpose_of,
     unnamed_subject_kind,
 )
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.periods import describe_period
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import list_todos
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town, template, town
 from tests.support.builders import OPERATOR
@@ -80,7 +81,7 @@ def test_places_stand_in_the_papers_order_with_spelling_last(
     town: Township, words: str, expected: list[tuple[str, str]]
 ) -> None:
     report = template(ReportScope(town, YEAR), TITLE + words)
-    todos, text = table_of(report).todos, text_of(report)
+    todos, text = list_todos(review_of(report)), text_of(report)
     assert [(one.kind, text[slice(*one.spans[0])]) for one in todos] == expected
     assert [one.kind.blocks_signing for one in todos] == [k != "spelling" for k, _ in expected]
 
@@ -89,7 +90,7 @@ def test_places_stand_in_the_papers_order_with_spelling_last(
 @pytest.mark.django_db
 def test_one_edit_mends_the_chosen_spellings_only(town: Township) -> None:
     report = template(ReportScope(town, YEAR), f"{TITLE}认真布署，再接再励，周密布署。")
-    first, _, last = (one.remarks[0].identity for one in table_of(report).todos)
+    first, _, last = (one.remarks[0].identity for one in list_todos(review_of(report)))
     assert mend_all(report=report, version=report.version, identities=[first, last], by=OPERATOR)
     assert text_of(report) == f"{TITLE}认真部署，再接再励，周密部署。"
     with pytest.raises(TargetGone):

@@ -3,12 +3,12 @@
 import pytest
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.value_choices import answers_for, find_totals
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.value_choices import answers_for, find_totals
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town
 
 __all__ = ["recorded_town"]
@@ -21,9 +21,10 @@ def facts(recorded_town: Township) -> ReportFacts:
 
 
 def first_answer(facts: ReportFacts, sentence: str, words: str) -> str:
-    reader = reader_of(draft_as_written(f"总结\n{sentence}", NO_STRUCTURE, str), facts)
-    place = next(one for one in reader.places.values() if one.is_blank)
-    offers = answers_for(words, place, reader, CountRanker(reader, {}, {})).offers
+    draft = draft_as_written(f"总结\n{sentence}", NO_STRUCTURE, str)
+    review = PaperReview(Document(draft), facts, 2025)
+    place = next(one for one in review.reader.places.values() if one.is_blank)
+    offers = answers_for(words, place, review).offers
     return offers[0].words if offers else ""
 
 

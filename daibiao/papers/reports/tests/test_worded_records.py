@@ -15,7 +15,7 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import Fact, ValueVerdict
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import PeriodRecords, period_records
 from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -48,7 +48,7 @@ def add_opinion(town: Township, **values: Any) -> None:
 def indexed(town: Township) -> list[Fact]:
     """Return the facts that the check uses now, having compared them with fresh ones."""
     scope = ReportScope(town, Period.year(2025))
-    facts = PeriodRecords.of(recent_facts(scope)).records.index.facts
+    facts = period_records(recent_facts(scope)).records.index.facts
     fresh = PeriodRecords(ReportFacts(scope)).records.index.facts
     assert [(fact, fact.columns) for fact in facts] == [(fact, fact.columns) for fact in fresh]
     return facts

@@ -9,7 +9,8 @@ from django.utils import timezone
 from daibiao.core.people.models import User
 from daibiao.core.places.models import ReportYear
 from daibiao.demo.county import DemoOptions, generate_county
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.web.account.demo_logins import CLERK, find_demo_logins
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -20,13 +20,14 @@ from daibiao.papers.reports.facts.owner_codes import without_owner
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.choices import ShownList, open_place_at
 from daibiao.papers.reports.filling.lists.settings import FIGURE
-from daibiao.papers.reports.filling.stored_table import StoredTable
 from daibiao.papers.reports.filling.value_answers import OPERAND
-from daibiao.papers.reports.filling.value_choices import answers_for, find_totals
-from daibiao.papers.reports.filling.value_table import ValueOffer, ValueRow, ValueState
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.reader.binding import link_to
 from daibiao.papers.reports.reader.label_counts import fits_unit
+from daibiao.papers.reports.review.offers import ValueOffer
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.value_choices import answers_for, find_totals
+from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
 from daibiao.papers.reports.values import format_value
 from daibiao.text.prose.quantities.amounts import find_amounts
 from daibiao.web.desk.access import Desk
@@ -46,7 +47,7 @@ def takes_questions(row: ValueRow) -> bool:
 
 
 def answer_card(
-    words: str, row: ValueRow, table: StoredTable, report: Report, desk: Desk
+    words: str, row: ValueRow, review: PaperReview, report: Report, desk: Desk
 ) -> PlaceCard:
     """Return a popup card of the recorded values that match the words typed for a blank.
 
@@ -56,10 +57,10 @@ def answer_card(
     shown, column = open_place_at(report, row.start, desk.author) if is_open else (None, None)
     try:
         if shown and column:
-            facts = table.reader.period.book.facts
+            facts = review.facts
             card = _column_card(words, shown, column.index, facts)
         else:
-            card = _value_card(words, row, table, report)
+            card = _value_card(words, row, review, report)
     except Refused as error:
         return PlaceCard(words, [str(error)], asks=True)
     actions = [*card.actions]
@@ -70,10 +71,10 @@ def answer_card(
     return replace(card, lines=lines, actions=actions)
 
 
-def _value_card(words: str, row: ValueRow, table: StoredTable, report: Report) -> PlaceCard:
+def _value_card(words: str, row: ValueRow, review: PaperReview, report: Report) -> PlaceCard:
     if row.place is None or not takes_questions(row) or _is_a_value(words, row):
         return PlaceCard(words)
-    answers = answers_for(words, row.place, table.reader, table.ranker)
+    answers = answers_for(words, row.place, review)
     amount = row.place.mention.amount
     if not (answers.offers or answers.uncounted or amount is None or amount.unit):
         return PlaceCard(words)  # a bare cell may hold any words

@@ -19,8 +19,7 @@ from daibiao.lib.word_changes import find_text_changes, follow_span
 from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.assistant.returned_texts import remember_export
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.note_findings import sentence_remark
-from daibiao.papers.reports.drafts.review import open_places, unseen_cases
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft, mask_draft
@@ -28,22 +27,13 @@ from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.export.word_files import filled_file, own_ending, require_readable
 from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.facts.recent import recent_facts
-from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.commented_file import commented_file
 from daibiao.papers.reports.filling.offer_marks import with_offers
 from daibiao.papers.reports.filling.papers_for_each import papers_of
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import (
-    check_report,
-    document_of,
-    draft_of_report,
-    dress_of,
-    kept_of,
-    names_of,
-)
+from daibiao.papers.reports.queries import document_of, draft_of_report, dress_of, names_of
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoItem, TodoKind, list_todos
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.errors import PdfUnavailable
 from daibiao.text.documents.file_changes import Spans
@@ -149,7 +139,7 @@ def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> 
             "is_standard": wants_standard_layout(request),
         }
         return render_part(request, "export", context)
-    marked, offered = with_offers(draft, table_of(row).rows if places else ())
+    marked, offered = with_offers(draft, review_of(row).blank_rows if places else ())
     wrong = [span for item in differing for span in item.spans]
     if wants_own_file(request, row, ending):
         changes = [*find_text_changes(draft.text, marked.text)] if wrong else []
@@ -174,7 +164,7 @@ def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> 
 def _typeset(report: Report, draft: Draft, marked: Draft, open_spans: Spans) -> Paper:
     """Lay out `marked`, the draft with suggested values, and highlight its unresolved spans."""
     alignment = Alignment(draft.text, marked.text)
-    spans = [alignment.span(*span) for span in (*open_spans, *_unsettled(report, draft))]
+    spans = [alignment.span(*span) for span in (*open_spans, *_unsettled(report))]
     shown = hide_in_draft(marked, current_reader().star)
     return paper_of(shown, spans, dress_of(report), pictures_of(report, draft))
 
@@ -223,7 +213,7 @@ def _differing_values(report: Report) -> list[TodoItem]:
     """Return the to-do items for values that differ from the records or from a column's sum."""
     if report.editions.filter(version=report.version).exists():
         return []
-    errors = (item for item in table_of(report).todos if item.kind is TodoKind.ERROR)
+    errors = (item for item in list_todos(review_of(report)) if item.kind is TodoKind.ERROR)
     return [
         item
         for item in errors
@@ -231,13 +221,11 @@ def _differing_values(report: Report) -> list[TodoItem]:
     ]
 
 
-def _unsettled(report: Report, draft: Draft) -> list[tuple[int, int]]:
+def _unsettled(report: Report) -> list[tuple[int, int]]:
     """Return the text spans of sentences with open problems and of unconfirmed example cases."""
-    facts, settled = recent_facts(ReportScope.of_report(report)), kept_of(report)
-    doubted = (sentence for sentence in check_report(report, facts) if sentence.problems)
-    spans = [(s.start, s.end) for s in doubted if not sentence_remark(s, settled).is_kept]
-    unseen = facts.unseen_codes(placed.chip for placed in draft.chips)
-    return spans + [(c.sentence.start, c.sentence.end) for c in unseen_cases(draft, unseen)]
+    review = review_of(report)
+    spans = [(one.start, one.end) for one, _ in review.unsettled if one.problems]
+    return spans + [(case.sentence.start, case.sentence.end) for case in review.unseen_cases]
 
 
 def file_response(data: bytes, name: str, ending: str) -> HttpResponse:

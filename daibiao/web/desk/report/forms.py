@@ -34,7 +34,6 @@ from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling import sample_template
 from daibiao.papers.reports.filling.file_purpose import FilePurpose, purpose_of
-from daibiao.papers.reports.filling.paper_scope import WHOLE_TOWN, scope_of
 from daibiao.papers.reports.filling.verification import verify_upload
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.periods import ReportSpan, custom_span
@@ -44,6 +43,7 @@ from daibiao.papers.reports.queries import (
     spans,
     templates_of,
 )
+from daibiao.papers.reports.scopes.paper_scope import WHOLE_TOWN, scope_of
 from daibiao.papers.reports.totals.reporting_year import year_reported_on
 from daibiao.papers.reports.uploads.reader import (
     UploadedReport,

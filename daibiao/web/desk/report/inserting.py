@@ -14,8 +14,8 @@ from daibiao.papers.reports.drafts.tree import dump_pieces
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_for
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.value_choices import find_totals
 from daibiao.papers.reports.queries import draft_of_report, period_of
+from daibiao.papers.reports.review.value_choices import find_totals
 from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.values import format_value
 from daibiao.web.desk.report.access import get_desk_and_report

@@ -15,8 +15,10 @@ from daibiao.papers.reports.drafts.evidence.proofs import (
 )
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.sentences import written_spans
-from daibiao.papers.reports.filling.todo_list import list_hints
-from daibiao.papers.reports.queries import kept_of, load_report_context, review_of
+from daibiao.papers.reports.queries import kept_of, load_context
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import list_hints
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import format_number
 from daibiao.papers.reports.writing.outlines import BY_SLUG
@@ -50,8 +52,7 @@ class SentenceEvidence:
 @require_safe
 def show_outline(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
-    counted, kept = load_report_context(row), kept_of(row)
-    review, may_write = review_of(row, counted), row.is_written_by(desk.author)
+    review, kept, may_write = review_of(row), kept_of(row), row.is_written_by(desk.author)
     dismissed = (one for one in review.kept if one.finding.code != TO_READ and may_write)
     context = {
         "desk": desk,
@@ -59,7 +60,7 @@ def show_outline(request: HttpRequest, report: int) -> HttpResponse:
         "may_write": may_write,
         "headings": [*_headings(review.draft)],
         "parts": parts_in(row.form, BY_SLUG, review.draft.text),
-        "proved": group_by_evidence(review.draft, counted),
+        "proved": group_by_evidence(review),
         "hints": list_lines(list_hints(review), review.draft),
         "dismissed": [(remark, kept[remark.identity]) for remark in dismissed],
         "typo_notice": reduced_notice(),
@@ -76,16 +77,17 @@ def _headings(draft: Draft) -> Iterator[OutlineLink]:
         yield OutlineLink(number, paragraph.text.partition("。")[0], paragraph.level or 1, figures)
 
 
-def group_by_evidence(
-    draft: Draft, context: ReportContext
-) -> dict[SentenceGround, list[SentenceEvidence]]:
+def group_by_evidence(review: PaperReview) -> dict[SentenceGround, list[SentenceEvidence]]:
     """Group the draft's sentences by how well the counted figures support them."""
+    draft = review.draft
+    codes = (place.chip.code for place in draft.chips)
+    context = load_context(review.facts.scope, review.year, codes, draft.text)
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or was checked, needs no search for figures behind it.
     backed = [
         *(start for start, _ in written_spans(draft)),
         *(p.start for p in draft.chips if p.chip.cites_record),
-        *(sentence.start for sentence in context.checked),
+        *(sentence.start for sentence in review.checked),
     ]
     grounded = [*assess_sentences(draft.text, placed, context.values, context.names, backed)]
     groups = {

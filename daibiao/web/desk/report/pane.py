@@ -19,13 +19,15 @@ from daibiao.papers.reports.drafts.findings import NOT_RECORDED
 from daibiao.papers.reports.drafts.language_model import queue_model_check
 from daibiao.papers.reports.export.formula_cells import formula_cells
 from daibiao.papers.reports.filling.papers_for_each import changed_copies
-from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
-from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, templates_of
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoItem, TodoKind, list_hints, value_key
 from daibiao.papers.reports.signing.approval import describe_approval
 from daibiao.papers.reports.signing.caveats import caveats_of
+from daibiao.papers.reports.signing.changes_since import todos_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.past_report import digest_of
 from daibiao.web.desk.access import Desk
@@ -97,7 +99,7 @@ def show_caveats(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_writable_report(request, report)
     context = {
         "report": row,
-        "caveats": caveats_of(row, table_of(row).review),
+        "caveats": caveats_of(row, review_of(row)),
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
     }
     return render(request, "desk/report/caveats.html", context)
@@ -129,7 +131,7 @@ def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
     unread = queue_model_check(draft.text)  # first, so that late results show next time
     todos, edition = visible_todos(desk, report), report.editions.only("number", "version").first()
     is_signed = edition is not None and edition.version == report.version
-    table, lines = None if is_signed else table_of(report), list_lines(todos, draft)
+    review, lines = None if is_signed else review_of(report), list_lines(todos, draft)
     context = {
         "desk": desk,
         "report": report,
@@ -139,14 +141,14 @@ def _pane_context(desk: Desk, report: Report) -> dict[str, Any]:
         "changed_copies": changed_copies(report, desk.author) if may_write else [],
         "summary": [*_summary(lines, may_write=may_write)],
         "is_ready": not any(item.kind.blocks_signing for item in todos),
-        "marks": [*_marks(report, todos, table if may_write else None)],
+        "marks": [*_marks(report, todos, review if may_write else None)],
         "unread": unread,
         "length": describe_length(draft),
         "notices": request_notices(report, desk.author),
         "approval": "" if is_signed else describe_approval(report),
     }
-    if table:
-        context |= gaps_context(report, table.review) | {"counts": table.counts}
+    if review:
+        context |= gaps_context(report, review) | {"counts": review.counts}
         context |= {"own_paper": _own_paper(report, draft), "lacks_scope": lacks_scope(report)}
         context["needs_quarter"] = context["lacks_scope"] and needs_quarter(report)
     return context
@@ -202,20 +204,20 @@ def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None
 
 
 def _marks(
-    report: Report, todos: Sequence[TodoItem], table: StoredTable | None
+    report: Report, todos: Sequence[TodoItem], review: PaperReview | None
 ) -> Iterator[dict[str, Any]]:
     """Yield the spans to highlight: to-do items in order, then with a `table` hints and values."""
     for item in todos:
-        offer = item.row.likely_offer if table and item.row else None
+        offer = item.row.likely_offer if review and item.row else None
         yield _mark_of(item, item.kind) | {
             "isOpen": True,
             "blocks": item.kind.blocks_signing,
             "offer": offer.words if offer and item.kind is TodoKind.BLANK else "",
         }
-    if table:
-        yield from (_mark_of(item, "hint") for item in list_hints(table.review))
-        chips = {placed.start: placed.end for placed in table.review.draft.chips}
-        for row in (one for one in table.rows if not (one.state.needs_clerk or one.is_routine)):
+    if review:
+        yield from (_mark_of(item, "hint") for item in list_hints(review))
+        chips = {placed.start: placed.end for placed in review.draft.chips}
+        for row in (one for one in review.rows if not (one.state.needs_clerk or one.is_routine)):
             spans = [(row.start, chips.get(row.start, row.end))]
             yield {"key": value_key(row), "kind": row.state, "spans": spans, "start": row.start}
     moved = {(one["code"], one["paragraph"]) for one in report.moved.get("changes", ())}

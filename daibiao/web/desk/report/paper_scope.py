@@ -22,15 +22,6 @@ from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.borrowed_rows import say_whose
-from daibiao.papers.reports.filling.paper_scope import (
-    WHOLE_TOWN,
-    PaperSubject,
-    propose_span,
-    propose_subject,
-    scope_of,
-    subjects_of,
-    term_to_review,
-)
 from daibiao.papers.reports.filling.rescoping import (
     incomplete_totals,
     may_rescope,
@@ -42,6 +33,15 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.reader.tables.time_headings import lacks_quarter
+from daibiao.papers.reports.scopes.paper_scope import (
+    WHOLE_TOWN,
+    PaperSubject,
+    propose_span,
+    propose_subject,
+    scope_of,
+    subjects_of,
+    term_to_review,
+)
 from daibiao.papers.reports.totals.term_totals import NOTHING_ELSE
 from daibiao.papers.reports.values import format_number
 from daibiao.text.prose.outline import reviewed_years

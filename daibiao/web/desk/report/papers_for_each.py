@@ -17,7 +17,7 @@ from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import note_export
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.own_file import fill_own_file
 from daibiao.papers.reports.export.pictures import pictures_of

@@ -11,16 +11,17 @@ from daibiao.figures.subperiods import stretch_label
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import ROWS
 from daibiao.papers.reports.filling.blank_links import BlankLinker
-from daibiao.papers.reports.filling.paper_scope import subjects_of
-from daibiao.papers.reports.filling.paragraph_scope import (
+from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, TemplateBlank
+from daibiao.papers.reports.filling.value_answers import template_of
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
+from daibiao.papers.reports.scopes.paper_scope import subjects_of
+from daibiao.papers.reports.scopes.paragraph_scope import (
     PARTS_OF_A_TERM,
     PARTS_OF_A_YEAR,
     ParagraphScope,
 )
-from daibiao.papers.reports.filling.stored_table import StoredTable
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, TemplateBlank
-from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 
 Choices = Sequence[tuple[str, str]]
 _TYPED = {FOR_ONE: "自己填，只用于这一份", FOR_ALL: "自己填，各份都用"}
@@ -49,30 +50,30 @@ class LinkSelect:
     chosen: str = ""
 
 
-def value_context(table: StoredTable, row: ValueRow, by: Author) -> dict[str, Any]:
+def value_context(review: PaperReview, row: ValueRow, by: Author) -> dict[str, Any]:
     """Return what `paragraph_scope.html` shows for a value or a blank."""
-    kinds = [paragraph.kind for paragraph in table.review.draft.paragraphs]
-    blanks = [one for one in table.rows if one.state is ValueState.OPEN and not one.is_marked]
+    kinds = [paragraph.kind for paragraph in review.draft.paragraphs]
+    blanks = [one for one in review.rows if one.state is ValueState.OPEN and not one.is_marked]
     likely = ((one, one.likely_offer) for one in blanks if one.paragraph == row.paragraph)
     in_table = _table_around(kinds, row.paragraph)
     return {
-        "paragraph_scope": ParagraphScopes(table).shown(row),
+        "paragraph_scope": ParagraphScopes(review).shown(row),
         "likely_offers": [(one, offer) for one, offer in likely if offer],
         "empty_cells": [one.span for one in blanks if one.paragraph in in_table],
-        "link_selects": [*_link_selects(table, row, in_table, by)],
+        "link_selects": [*_link_selects(review, row, in_table, by)],
     }
 
 
 class ParagraphScopes:
-    def __init__(self, table: StoredTable) -> None:
-        self._table, self._paper = table, table.reader.period.book.facts.scope
+    def __init__(self, review: PaperReview) -> None:
+        self._review, self._paper = review, review.facts.scope
 
     def shown(self, row: ValueRow) -> ShownScope | None:
         """Return the subject and months that a number's paragraph counts; None if not choosable."""
-        is_in_table = self._table.reader.draft.paragraphs[row.paragraph].kind in ROWS
+        is_in_table = self._review.reader.draft.paragraphs[row.paragraph].kind in ROWS
         if is_in_table or not (self._subjects and row.place and row.place.mention.amount):
             return None
-        scope = self._table.ranker.scope_at(row.place)
+        scope = self._review.finder.ranker.scope_at(row.place)
         subject = scope.subject.value if scope.subject else ""
         return ShownScope(
             row.paragraph,
@@ -119,39 +120,39 @@ def _table_around(kinds: Sequence[str], index: int) -> range:
 
 
 def _link_selects(
-    table: StoredTable, row: ValueRow, paragraphs: range, by: Author
+    review: PaperReview, row: ValueRow, paragraphs: range, by: Author
 ) -> Iterator[LinkSelect]:
     """Yield select boxes for what fills a blank: its table column or row, or the blank alone.
 
     A single blank gets one only if the record of its deputy or other subject has fields to offer.
     """
-    facts = table.reader.period.book.facts
+    facts = review.facts
     if not (paragraphs or facts.scope.subject):
         return
-    linker = BlankLinker(table.template, SubjectColumns(facts, by))
+    linker = BlankLinker(template_of(review), SubjectColumns(facts, by))
     overlapping = (
-        one for one in table.template.blanks if one.start < row.end and row.start < one.end
+        one for one in linker.template.blanks if one.start < row.end and row.start < one.end
     )
     if (blank := next(overlapping, None)) is None:
         return
-    owner, cell = linker.owner_of(blank), table.template.cells.get(blank)
+    owner, cell = linker.owner_of(blank), linker.template.cells.get(blank)
     if cell and cell.above and owner != linker.scope.subject:
-        yield from _line_selects(table, linker, blank, paragraphs)
+        yield from _line_selects(review, linker, blank, paragraphs)
     elif (columns := linker.column_choices(owner)) and not (cell and cell.is_total):
         yield LinkSelect("这一处填", [blank.span], [*_TYPED.items(), *columns], blank.link)
 
 
 def _line_selects(
-    table: StoredTable, linker: BlankLinker, blank: TemplateBlank, paragraphs: range
+    review: PaperReview, linker: BlankLinker, blank: TemplateBlank, paragraphs: range
 ) -> Iterator[LinkSelect]:
     """Yield a select box for a blank's whole column or row, if each cell has another subject."""
-    draft = table.review.draft
+    draft = review.draft
 
     def position(one: TemplateBlank) -> tuple[int, int]:
         index = draft.paragraph_at(one.start)
         return index, draft.text.count("\t", draft.starts[index], one.start)
 
-    positions = {one: position(one) for one in table.template.cells if linker.owner_of(one)}
+    positions = {one: position(one) for one in linker.template.cells if linker.owner_of(one)}
     own = position(blank)
     for axis, label in ((1, "整列改用"), (0, "整行改用")):
         line = [
@@ -160,7 +161,7 @@ def _line_selects(
         owners = [linker.owner_of(one) for one in line]
         if len(line) > 1 and len(set(owners)) == len(owners):
             starts = {one.start for one in line}
-            offers = (offer for row in table.rows if row.start in starts for offer in row.offers)
+            offers = (offer for row in review.rows if row.start in starts for offer in row.offers)
             codes = [one.chip.code for one in line if one.chip]
             codes += (operand.key for offer in offers for operand in offer.link.operands[:1])
             choices = [*linker.figure_choices(line, codes), *linker.column_choices(owners[0])]

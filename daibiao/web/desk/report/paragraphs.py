@@ -11,7 +11,6 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.assistant.fact_sheets import form_of
 from daibiao.papers.reports.assistant.revisions.order import fingerprints_of
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft
-from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.from_records.first_draft import news_body, opens_new_term
@@ -33,6 +32,7 @@ from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.stories.questions import questions_for
 from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
@@ -58,7 +58,7 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
     return "、".join(worded(subjects()[key].name) for key in keys if key in subjects())
 
 
-def gaps_context(report: Report, review: DraftReview) -> dict[str, Any]:
+def gaps_context(report: Report, review: PaperReview) -> dict[str, Any]:
     """Return the context of `gaps.html`: the topics and the facts that the report lacks."""
     facts = recent_facts(ReportScope.of_report(report))
     draft, scope = review.draft, facts.scope

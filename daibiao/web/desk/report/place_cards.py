@@ -17,21 +17,23 @@ from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.lists.choices import open_place_at
 from daibiao.papers.reports.filling.lists.notes import note_on
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, NOTHING
-from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
-from daibiao.papers.reports.filling.value_table import (
+from daibiao.papers.reports.filling.value_answers import template_of
+from daibiao.papers.reports.links import LinkAuthor
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.review.offers import ValueOffer
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoItem, TodoKind, list_hints, value_key
+from daibiao.papers.reports.review.value_rows import (
     NO_FACT,
     SUGGESTED,
     RowGone,
-    ValueOffer,
     ValueRow,
     ValueState,
-    first_offers,
 )
-from daibiao.papers.reports.links import LinkAuthor
-from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
+from daibiao.papers.reports.signing.changes_since import todos_of
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.outlines.sections import is_prose
@@ -64,21 +66,22 @@ def show_place(request: HttpRequest, report: int) -> HttpResponse:
     values that match those words.
     """
     desk, row = get_writable_report(request, report)
-    key, table = request.GET.get("at", ""), table_of(row)
-    value = next((one for one in table.rows if value_key(one) == key), None)
-    cards, context = CardBuilder(desk, row, table), {"desk": desk, "report": row}
+    key, review = request.GET.get("at", ""), review_of(row)
+    value = next((one for one in review.rows if value_key(one) == key), None)
+    cards, context = CardBuilder(desk, row, review), {"desk": desk, "report": row}
     gone = PlaceCard("这一处已经变了", [str(RowGone())])
     if "words" in request.GET:
         words = request.GET["words"].strip()
-        context["card"] = answer_card(words, value, table, row, desk) if value else gone
+        context["card"] = answer_card(words, value, review, row, desk) if value else gone
         return render_part(request, "place_options", context)
-    item = next(
-        (one for one in (*todos_of(row), *list_hints(table.review)) if one.key == key), None
-    )
+    item = next((one for one in (*todos_of(row), *list_hints(review)) if one.key == key), None)
     if value and (card := _list_card(row, value, desk)):
         context["card"] = card
     elif value:
-        context |= {"card": cards.of_value(value, item), **value_context(table, value, desk.author)}
+        context |= {
+            "card": cards.of_value(value, item),
+            **value_context(review, value, desk.author),
+        }
     else:
         context["card"] = cards.of_item(item) if item else gone
     return render_part(request, "place", context)
@@ -111,9 +114,9 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
 
 
 class CardBuilder:
-    def __init__(self, desk: Desk, report: Report, table: StoredTable) -> None:
-        self.desk, self.report, self.table, self.draft = desk, report, table, table.review.draft
-        self.facts = table.reader.period.book.facts
+    def __init__(self, desk: Desk, report: Report, review: PaperReview) -> None:
+        self.desk, self.report, self.review, self.draft = desk, report, review, review.draft
+        self.facts = review.facts
 
     def of_value(self, row: ValueRow, item: TodoItem | None) -> PlaceCard:
         """Return the popup card of a blank or a value; `item` is its to-do item, if any."""
@@ -191,7 +194,7 @@ class CardBuilder:
         """Yield news sentences that may fill a form's cell, if the user may read the originals."""
         if row.likely_offer or not self.desk.may_see(PersonalData.WORKBOOK):
             return
-        for blank, cell in self.table.template.cells.items():
+        for blank, cell in template_of(self.review).cells.items():
             if blank.start == row.start:
                 labels, notes = (*cell.beside, *cell.above), self.facts.notes.values()
                 yield from (
@@ -202,8 +205,8 @@ class CardBuilder:
         """Yield a button for each field of the report's subject that could fill the blank."""
         if self.facts.scope.subject is None or row.suggestion or row.offers:
             return
-        linker = BlankLinker(self.table.template, SubjectColumns(self.facts, self.desk.author))
-        blanks = (one for one in self.table.template.blanks if one.span == row.span)
+        linker = BlankLinker(template_of(self.review), SubjectColumns(self.facts, self.desk.author))
+        blanks = (one for one in linker.template.blanks if one.span == row.span)
         for link, label, value in (
             one for blank in blanks for one in linker.offered_columns(blank)
         ):
@@ -218,7 +221,7 @@ class CardBuilder:
         for offer in row.offers:
             yield self._offer(row, offer, offer.key, is_highlighted=offer is likely)
         if row.place and row.takes_typing and not row.offers:
-            for offer in first_offers(row.place, self.table.reader, self.table.ranker):
+            for offer in self.review.finder.for_number(row.place):
                 (operand, *others) = offer.link.operands
                 if not (others or offer.link.formula) and offer.words != row.words:
                     yield self._offer(row, offer, f"={operand.key} {operand.selector}")
@@ -245,8 +248,8 @@ class CardBuilder:
         """Yield buttons for a likely but incomplete total: use it, or finish the import."""
         if row.place is None or row.likely_offer or row.suggestion:
             return
-        is_meant = self.table.reader.figure_at(row.place).is_likely
-        code = next(self.table.ranker.codes_at(row.place), "") if is_meant else ""
+        is_meant = self.review.reader.figure_at(row.place).is_likely
+        code = next(self.review.finder.ranker.codes_at(row.place), "") if is_meant else ""
         if figure_of(code) and all(offer.fact.key != code for offer in row.offers):
             total = self.facts.assessed(code)
             yield from lower_bound_actions(total, row, self.report)
@@ -328,7 +331,7 @@ class CardBuilder:
         return replace(card, actions=[CardAction("已核对，这句话属实", "settle", fields)])
 
     def _of_borrowed(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
-        rows = borrowed_rows(self.report, self.table.review)
+        rows = borrowed_rows(self.report, self.review)
         row = next(one for one in rows if item.remarks[0] in one.remarks)
         actions = [
             CardAction(one.label, "instead", {"choice": one.key}, one.words)
@@ -341,7 +344,7 @@ class CardBuilder:
     def _of_case(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         if item.case is None:
             return card
-        shown = show_case(item.case, self.table.review, self.facts)
+        shown = show_case(item.case, self.review, self.facts)
         actions = [CardAction("确认事例", "settle", {"identity": item.case.identity})]
         if shown.slot:
             fields: Fields = {
@@ -358,7 +361,7 @@ class CardBuilder:
     def _usual_shortcomings(self, index: int) -> Iterator[CardAction]:
         """Yield a link to the common shortcomings, for a proposed paragraph with a blank."""
         has_gap = "＿＿" in self.draft.paragraphs[index].text
-        if has_gap and index in self.table.review.proposals and not self.report.book:
+        if has_gap and index in self.review.proposals and not self.report.book:
             query, anchor = {"report": self.report.pk}, "id_usual_shortcomings_0"
             url = reverse("report-material", query=query, fragment=anchor)
             yield CardAction("从常见的不足里选", url=url, leaves_page=True)

@@ -11,9 +11,10 @@ from django.urls import reverse
 from daibiao.papers.reports.check_results import CheckedSentence, Fact, ProblemCause, ProblemLevel
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.note_findings import NOT_COMPARED
-from daibiao.papers.reports.drafts.review import DraftReview, UnseenCase
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.unseen_cases import UnseenCase
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
 from daibiao.records.catalogue import BY_SLUG
@@ -102,7 +103,7 @@ class SentencesToConfirm:
     uncompared_identities: str
 
 
-def sentences_to_confirm(review: DraftReview, report: Report) -> SentencesToConfirm:
+def sentences_to_confirm(review: PaperReview, report: Report) -> SentencesToConfirm:
     """Return the checked sentences that nobody has confirmed, once none of them is in doubt."""
     unsettled = review.unsettled
     paragraphs = groupby((sentence for sentence, _ in unsettled), key=lambda one: one.paragraph)
@@ -152,7 +153,7 @@ def shown_fact(fact: Fact, report: Report, said: str = "") -> ShownFact:
     return ShownFact(fact.key, fact.text, url, said)
 
 
-def show_case(case: UnseenCase, review: DraftReview, facts: ReportFacts) -> ShownCase:
+def show_case(case: UnseenCase, review: PaperReview, facts: ReportFacts) -> ShownCase:
     parts = dict.fromkeys(facts.unconfirmed_parts(case.chips))
     texts = (facts.story(record)[part] for record, part in parts)
     paragraph = review.draft.paragraphs[case.sentence.paragraph]

@@ -21,7 +21,7 @@ from daibiao.papers.reports.editing.sentence_facts import (
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import check_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
@@ -55,7 +55,7 @@ def sentence_context(
     if not sentences:
         return {}
     sentence = sentences[min(position, len(sentences) - 1)]
-    checked = next((s for s in check_report(report, facts) if s.start == sentence.start), None)
+    checked = next((s for s in review_of(report, facts).checked if s.start == sentence.start), None)
     context: dict[str, Any] = {"sentence": sentence}
     if checked:
         shown = shown_sentence(checked, sentence_remark(checked, ()), report)

@@ -14,10 +14,11 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.export.word_files import layout_notice
 from daibiao.papers.reports.filling.papers_for_each import papers_of
-from daibiao.papers.reports.filling.stored_table import table_of
-from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import list_todos
+from daibiao.papers.reports.review.value_rows import ValueState
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.repetition import repetitions_of
 from daibiao.papers.reports.signing.sign_off import (
@@ -98,20 +99,20 @@ def _checks(desk: Desk, report: Report, form: SignOffForm) -> dict[str, Any]:
     before = report.editions.only("number", "version").first()
     if before and before.version == report.version:
         return {"before": before}
-    table = table_of(report)
-    review = table.review
-    context = {"before": before, "lines": list_lines(table.todos, review.draft)}
-    if any(item.kind.blocks_signing for item in table.todos):
+    review = review_of(report)
+    todos = list_todos(review)
+    context = {"before": before, "lines": list_lines(todos, review.draft)}
+    if any(item.kind.blocks_signing for item in todos):
         return context
     typed = numbers_needing_source(review, PaperSource.load(report.source))
     sources = form["own"].value() or []
     papers = papers_of(report, desk.author) if report.is_for_each else []
     return context | {
         "is_ready": True,
-        "counts": table.counts,
+        "counts": review.counts,
         "reviewed": review,
         "sentences": sentences_to_confirm(review, report),
-        "uncompared": [row for row in table.rows if row.state is ValueState.NOT_COMPARED],
+        "uncompared": [row for row in review.rows if row.state is ValueState.NOT_COMPARED],
         "layout_notice": layout_notice(report, review.draft),
         "caveats": caveats_of(report, review),
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),

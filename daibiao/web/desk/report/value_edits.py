@@ -8,9 +8,9 @@ from daibiao.core.registers.author import Author
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.filling.borrowed_rows import keep_words, take_alternative
 from daibiao.papers.reports.filling.rescoping import rescope_paragraph
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, adopt_offer, take_answers
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.web.desk.report.edit_forms import NotesForm, VersionForm, hidden_number
 from daibiao.web.desk.report.paragraph_scopes import ParagraphScopes
 from daibiao.web.form_input import ListField
@@ -107,7 +107,7 @@ def change_paragraph_scope(form: ParagraphScopeForm, report: Report, by: Author)
     cleaned = form.cleaned_data
     if cleaned["version"] != report.version:
         raise DraftConflict(report)
-    scope = ParagraphScopes(table_of(report)).chosen(cleaned["subject"], cleaned["months"])
+    scope = ParagraphScopes(review_of(report)).chosen(cleaned["subject"], cleaned["months"])
     rescope_paragraph(report=report, index=cleaned["index"], scope=scope, by=by)
     return "这一段已照新的条件重数。"
 

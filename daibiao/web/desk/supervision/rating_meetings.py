@@ -32,7 +32,7 @@ from daibiao.papers.meetings.rating_papers import (
     build_feedback_letters,
     build_tally_sheet,
 )
-from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.open_places import open_places
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope

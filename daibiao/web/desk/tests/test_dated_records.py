@@ -23,7 +23,8 @@ from daibiao.lib.periods import Period
 from daibiao.office.exports.sheet import sheet_of
 from daibiao.papers.reports.drafts.serialization import as_stored
 from daibiao.papers.reports.models import Edition
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.editions import dump_figures, freeze_figure
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
 from daibiao.papers.reports.tests.drafting import drafted

@@ -32,11 +32,11 @@ from daibiao.news.source import split_source
 from daibiao.office.reminders.queries import dues_on
 from daibiao.papers.binder.queries import items_in_force
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.figure_answers import answer_questions
-from daibiao.papers.reports.queries import load_draft_context
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS, main_form
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.walls.wall import Walls
@@ -108,7 +108,7 @@ def test_every_paper_of_a_street_is_its_working_committees(street: Township) -> 
     forms = [form for form in FORMS if form.is_for(street) and form.scope == "town"]
     for form in (*forms, BY_SLUG["bulletin"]):
         paper = draft_paper(form, ReportScope(street, YEAR))
-        reviewed = review(paper.draft, load_draft_context(paper.draft, paper.facts, 2025))
+        reviewed = PaperReview(Document(paper.draft), paper.facts, 2025)
         assert not any("工委" in remark.finding.message for remark in reviewed.remarks)
         text = paper.draft.text
         assert "城关街道人大工委" in text

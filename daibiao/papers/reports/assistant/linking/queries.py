@@ -7,24 +7,22 @@ from daibiao.figures.register_queries.notation import QUERY, UnknownQuery, parse
 from daibiao.figures.register_queries.offers import RegisterOffer, find_offers
 from daibiao.figures.register_queries.query import Query
 from daibiao.papers.reports.checking.formulas import PERCENT
+from daibiao.papers.reports.facts.caching import cached_on_facts
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import OPERAND_NAME, Link, LinkAuthor, Operand
 
 MAX_QUERIES_IN_A_LINE = 6
-_OFFERS = "query offers"
 _BETWEEN_QUERIES = re.compile(rf"(?:[-+*/() ]|{PERCENT}%?)*")
 SIGNS = str.maketrans("×÷−", "*/-")
 
 
+@cached_on_facts
 def offers_of(facts: ReportFacts) -> list[RegisterOffer]:
     """Return the registers with rows for the paper that a model may query; [] for one event."""
-    if _OFFERS not in facts.derived:
-        scope = facts.scope
-        can_count = scope.town is not None and not scope.is_of_event
-        in_use = find_offers(scope.towns, scope.period) if can_count else []
-        facts.derived[_OFFERS] = [o for o in in_use if code_for(Query(o.register, {}), facts)]
-    offers: list[RegisterOffer] = facts.derived[_OFFERS]
-    return offers
+    scope = facts.scope
+    can_count = scope.town is not None and not scope.is_of_event
+    in_use = find_offers(scope.towns, scope.period) if can_count else []
+    return [offer for offer in in_use if code_for(Query(offer.register, {}), facts)]
 
 
 def code_for(query: Query, facts: ReportFacts) -> str:

@@ -8,7 +8,10 @@ from functools import reduce
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
-from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, TownRecords
+from daibiao.papers.reports.checking.borrowing.lookup import (
+    BorrowedWords,
+    town_records,
+)
 from daibiao.papers.reports.checking.borrowing.particulars import ParticularKind
 from daibiao.papers.reports.checking.paper_layout import PaperLayout
 from daibiao.papers.reports.drafts.draft import MARKS, CutsAChip, Draft, Piece, chip
@@ -102,7 +105,7 @@ def _own_words(
     A list is replaced in place; a county, a term of office or a town wherever it is named.
     """
     kind, start, end = one.particular.kind, one.particular.start, one.particular.end
-    records, town = TownRecords.of(facts), facts.scope.town
+    records, town = town_records(facts), facts.scope.town
     if kind is ParticularKind.LIST and is_review:
         around = draft.text[end : one.sentence.end], draft.text[one.sentence.start : start]
         if pieces := _own_list(around, facts):

@@ -20,12 +20,13 @@ from daibiao.papers.reports.checking.borrowing.particulars import (
 )
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.paper_layout import PaperLayout
-from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.drafts.draft import ROWS, Draft
 from daibiao.papers.reports.drafts.findings import BORROWED, NOT_RECORDED, OUT_OF_DATE
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.facts.caching import cached_on_facts
 from daibiao.papers.reports.facts.queries import current_term
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -83,17 +84,11 @@ class TownRecords:
     def __init__(self, facts: ReportFacts) -> None:
         self.scope, self._facts = facts.scope, facts
 
-    @classmethod
-    def of(cls, facts: ReportFacts) -> TownRecords:
-        """Return the instance cached for these facts, creating it at the first call."""
-        records: TownRecords = facts.derived.setdefault(cls.__name__, cls(facts))
-        return records
-
     @cached_property
     def _lines(self) -> list[str]:
         whole = ReportScope(self.scope.place, self.scope.period)
         facts = recent_facts(whole) if self.scope.register_slug else self._facts
-        known = PeriodRecords.of(facts).records.index.facts
+        known = period_records(facts).records.index.facts
         campaigns = (facts.words(one, "name") for one in facts.candidates("campaign"))
         standards = standards_for(self.scope.town) if self.scope.town else ()
         return [
@@ -145,6 +140,11 @@ class TownRecords:
         return any(all(word in line for word in words) for line in self._lines)
 
 
+@cached_on_facts
+def town_records(facts: ReportFacts) -> TownRecords:
+    return TownRecords(facts)
+
+
 def sentences_from_elsewhere(
     draft: Draft, notes: Iterable[MarginNote], source: PaperSource
 ) -> Iterator[DraftSentence]:
@@ -178,7 +178,7 @@ def find_borrowed(
 class _Lookup:
     def __init__(self, draft: Draft, facts: ReportFacts, writer: str) -> None:
         self._draft, self._scope, self._layout = draft, facts.scope, PaperLayout(draft)
-        self._records = TownRecords.of(facts)
+        self._records = town_records(facts)
         short = short_name_pattern(writer, facts.scope.place.name)
         self._writer = (
             re.compile(f"{re.escape(writer)}|(?P<short>{short.pattern})") if short else None

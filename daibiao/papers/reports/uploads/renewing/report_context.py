@@ -6,7 +6,6 @@ from datetime import date
 from decimal import Decimal
 
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR
-from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import RememberedFigures
@@ -14,7 +13,6 @@ from daibiao.papers.reports.reader.setting import NO_TOWN, CountedYears, TownSet
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.values import Values, factor_of
 from daibiao.text.proofreading.facts import BoundNumber, Facts, HouseStyle
-from daibiao.text.proofreading.rule import Finding
 from daibiao.text.prose.lexicon.vocabulary import Names
 
 
@@ -24,11 +22,7 @@ class ReportContext:
 
     Stocks are counted on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
     lists of names or days. `town` is the context for parsing its text. Of a draft's chips, `prose`
-    are the codes of those that quote somebody's wording, and `unseen` of those whose words nobody
-    has confirmed. `checked` are the sentences that a person or a model wrote, with their facts and
-    problems. `left` are the spans of the blanks that stay empty, and `agreeing` those of the values
-    found in the records. With `has_masks`, as in a paper on one record, 王某某 is a masked name and
-    no blank.
+    are the codes of those that quote somebody's wording.
     """
 
     known: KnownNames
@@ -41,14 +35,8 @@ class ReportContext:
     bindings: Mapping[str, Sequence[NumberBinding]] = field(
         default_factory=dict
     )  # of the text read
-    unrecorded: tuple[Finding, ...] = ()  # words in the draft that the records contradict
     prose: frozenset[str] = frozenset()
     confirmed: Container[str] = frozenset()  # the figures whose totals the clerk has stated
-    unseen: frozenset[str] = frozenset()
-    checked: tuple[CheckedSentence, ...] = ()
-    left: frozenset[tuple[int, int]] = frozenset()
-    agreeing: frozenset[tuple[int, int]] = frozenset()
-    has_masks: bool = False
     style: HouseStyle = field(default_factory=HouseStyle)
 
     @property

@@ -13,7 +13,8 @@ from django.urls import reverse
 from daibiao.core.places.models import MaskAnswer, Township
 from daibiao.papers.reports.editing.from_records.news_piece import has_unanswered_masks
 from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.records.events.models import Event
 from daibiao.text.prose.name_tagger import names

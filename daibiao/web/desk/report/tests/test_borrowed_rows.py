@@ -15,7 +15,7 @@ from daibiao.ops.commands import report as command
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.assistant.returned_texts import adopt_answer
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.text.documents.reader import read
 from daibiao.web.desk.report.tests.test_place_cards import clerk, recorded_town
 from tests.support.builders import OPERATOR

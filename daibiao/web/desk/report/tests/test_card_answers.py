@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.core.people.models import Role
-from daibiao.papers.reports.filling.value_table import ValueState
+from daibiao.papers.reports.review.value_rows import ValueState
 from daibiao.papers.reports.tests.drafting import an_inspection
 from daibiao.records.activities.models import Training
 from tests.support.builders import a_deputy, a_township, a_training, an_account

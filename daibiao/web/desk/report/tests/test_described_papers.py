@@ -18,7 +18,8 @@ from daibiao.ops import cli
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.editing.from_records.stored_items import sentences_that_may_answer
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.stories.key_words import key_words
 from daibiao.papers.reports.tests.cited_town import answered, problems
 from daibiao.papers.reports.tests.drafting import drafted, signed, text_of

@@ -14,8 +14,8 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.ops.worker import WAITING_TASKS
 from daibiao.papers.reports.drafts.serialization import from_stored
-from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import FactSheet, Report
+from daibiao.papers.reports.review.todo_list import TodoKind
 from daibiao.papers.reports.tasks import answer_reading
 from daibiao.papers.reports.tests.cited_town import a_cited_report, checked, with_numbers
 from daibiao.papers.reports.tests.drafting import index_of, retype, text_of

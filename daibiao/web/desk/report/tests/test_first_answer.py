@@ -15,7 +15,8 @@ from daibiao.lib.file_name_dates import date_in_name
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import drafted, retype, text_of
 from daibiao.records.events.models import Event
 from daibiao.records.plans.models import PlanItem

@@ -8,10 +8,10 @@ from django.test import Client
 
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.filling.todo_list import TodoKind
-from daibiao.papers.reports.filling.value_table import ValueState
 from daibiao.papers.reports.links import IN_BULK, LinkAuthor
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoKind
+from daibiao.papers.reports.review.value_rows import ValueState
 from daibiao.papers.reports.tests.cited_town import a_cited_report, link_request_of
 from daibiao.web.desk.report.edit_routes import EDITS
 from tests.support.builders import a_county, a_township, a_training, an_account

@@ -9,7 +9,9 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township, Village
 from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.tests.drafting import choose_figure
 from daibiao.records.activities.models import Training
 from daibiao.records.matters.models import Opinion
 from daibiao.text.proofreading.run import proofread
@@ -211,11 +213,11 @@ def test_names_and_rates_without_a_base_have_a_drawer_too(clerk: Client, code: s
 
 
 def test_another_figure_or_none_takes_the_place(clerk: Client, report: Report) -> None:
-    start = text(report).index("XX期")
-    sent = {"start": start, "end": start + 3, "code": "training.sessions"}
+    choose_figure(report, "XX期", "activities.held")
+    place = text(report).index("1期")
+    sent = {"start": place, "end": place + 1, "code": "training.sessions"}
     assert "取自台账：举办培训 1" in press(clerk, report, "bind", **sent)
     assert "编发简报1期" in text(report)
-    place = text(report).index("1期")
     assert "待核" in press(clerk, report, "unbind", start=place, end=place + 1)
     assert "编发简报1期【待核】" in text(report)
     assert "不在正文里" in press(clerk, report, "bind", start=0, end=1, code="training.sessions")
@@ -257,7 +259,7 @@ def test_figure_chosen_by_another_town_is_offered_and_labelled(
     assert (offer.fact.key, offer.words) == ("training.sessions", "1期")
     assert "本县其他乡镇选过" in paper.card("XX期").text
     start = text(report).index("XX期")
-    press(clerk, report, "bind", start=start, end=start + 3, code="training.sessions")
+    choose_figure(report, "XX期", "training.sessions")
     press(clerk, report, "bind", start=start, end=start + 1, code="activities.held")
     asked = {"report": str(report.pk), "start": str(start)}
     page = shown(clerk, "/evidence/activities.held/", **asked)

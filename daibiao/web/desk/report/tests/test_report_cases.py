@@ -11,7 +11,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.papers.reports.models import RecordNote, Report
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import a_suggestion, drafted, retype, text_of
 from daibiao.records.matters.anonymization import anonymize_speaker

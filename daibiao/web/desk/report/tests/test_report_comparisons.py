@@ -6,7 +6,8 @@ import pytest
 from django.test import Client
 
 from daibiao.core.places.models import ReportYear, Township
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from tests.support.builders import a_report, a_training
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,12 +7,12 @@ from django.test import Client
 
 from daibiao.core.audit.models import Entry
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.actions import VersionedSpan, bind_place
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.drafting import choose_figure
 from daibiao.text.documents.reader import read
 from daibiao.web.tests.reporting import PAST
-from tests.support.builders import OPERATOR, a_report
+from tests.support.builders import a_report
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -59,8 +59,6 @@ def test_exported_file_matches_the_editor_text(clerk: Client, report: Report, en
 
 
 def test_a_report_without_open_places_is_exported_at_once(clerk: Client, report: Report) -> None:
-    start = text(report).index("XX期")
-    here = VersionedSpan(1, start, start + 3)
-    bind_place(report=report, place=here, code="training.sessions", by=OPERATOR)
+    choose_figure(report, "XX期", "training.sessions")
     answer = clerk.get(at(report, "export/txt/"))
     assert "XX" not in answer.content.decode()

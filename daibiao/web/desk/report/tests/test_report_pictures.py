@@ -15,9 +15,9 @@ from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.ops.archive import iter_documents
-from daibiao.papers.reports.filling.todo_list import TodoItem
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.todo_list import TodoItem
 from daibiao.text.documents.reader import parse_document
 from daibiao.web.tests.past_reports import a_photo, last_years_report
 from daibiao.web.tests.reporting import TIMES

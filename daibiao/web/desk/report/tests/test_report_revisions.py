@@ -21,7 +21,8 @@ from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted, index_of, retype, text_of
 from daibiao.papers.reports.tests.word_files import edited_in_word

@@ -23,10 +23,11 @@ from daibiao.papers.reports.editing.storage import write_draft
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import draft_of_report, earlier_of, review_of
+from daibiao.papers.reports.queries import draft_of_report, earlier_of
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.review.todo_list import TodoKind
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,

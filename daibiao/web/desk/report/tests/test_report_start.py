@@ -10,7 +10,8 @@ from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.queries import draft_of_report, review_of
+from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.text.documents.docx import write as as_word
 from daibiao.text.documents.paper import Block, Kind, Paper, line

@@ -11,9 +11,9 @@ from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope
-from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.scopes.paragraph_scope import ParagraphScope
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import (
     YEAR,
@@ -77,7 +77,7 @@ def test_a_term_asks_for_its_first_day_and_then_for_its_missing_year(
 @pytest.mark.slow
 def test_each_paragraph_says_whose_numbers_it_counts(town: Township) -> None:
     text = "总结/收到代表建议XX件。召开人代会XX次。/上半年收到代表建议XX件。/村|甲项/柳湾村|__"
-    table = table_of(template(ReportScope(town, YEAR), tabbed(text)))
+    table = review_of(template(ReportScope(town, YEAR), tabbed(text)))
     scopes = ParagraphScopes(table)
     blanks = sorted(table.rows, key=lambda row: row.start)
     first, half, cell = (scopes.shown(row) for row in blanks if row.words in {"4件", "3件", "__"})

@@ -12,7 +12,7 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.ops.model_proofreading import process_batch
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.text.proofreading.language_model import proofreader
 from daibiao.text.proofreading.language_model.corrections import Typo
 from daibiao.text.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader

@@ -24,7 +24,7 @@ from daibiao.papers.binder.evidence import Scope as VolumeScope
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.queries import review_of
+from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests import drafting
 from daibiao.papers.reports.writing.outlines import FORMS

@@ -19,8 +19,6 @@ from daibiao.papers.reports.facts.own_columns import (
 )
 from daibiao.papers.reports.facts.owner_codes import Owner
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.row_owners import first_owner, owners_by_label
-from daibiao.papers.reports.filling.title_quarter import quarter_edits
 from daibiao.papers.reports.reader.tables.form_cells import (
     FormSlot,
     bare_label,
@@ -28,6 +26,8 @@ from daibiao.papers.reports.reader.tables.form_cells import (
     names_town,
     unfilled_offices,
 )
+from daibiao.papers.reports.scopes.row_owners import first_owner, owners_by_label
+from daibiao.papers.reports.scopes.title_quarter import quarter_edits
 from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks

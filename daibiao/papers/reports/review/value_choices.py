@@ -11,20 +11,20 @@ from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import days_of, stretch_between
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of
+from daibiao.papers.reports.checking.paper_reader import ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.facts.owner_codes import code_for
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.figure_answers import AskedFigures, read_question
-from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.value_table import ValueOffer
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.reader.binding import link_to
 from daibiao.papers.reports.reader.label_counts import fits_unit
 from daibiao.papers.reports.reader.selection import RowSelection, in_days
 from daibiao.papers.reports.reader.session_names import is_same_session, sessions_named_in
+from daibiao.papers.reports.review.offers import ValueOffer
+from daibiao.papers.reports.review.paper_review import PaperReview
 
 MAX_TOTALS = 5
 MAX_RECORDS = 3
@@ -50,29 +50,25 @@ def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
     return [*filter(None, map(figure_of, dict.fromkeys(codes)))][:MAX_FIGURES_TO_INSERT]
 
 
-def answers_for(
-    words: str, place: ValueSpan, reader: PaperReader, ranker: CountRanker
-) -> ValueAnswers:
+def answers_for(words: str, place: ValueSpan, review: PaperReview) -> ValueAnswers:
     """Return the totals, then single records' values, that a search typed at a value finds.
 
     Totals have the scope of the value's paragraph or cell, unless the words name another. Raises
     Refused for a time that is not understood.
     """
-    amount, index = place.mention.amount, reader.period.records.index
-    answers = _totals_for(words, place, reader, ranker) if amount else ValueAnswers()
+    amount, index = place.mention.amount, review.reader.period.records.index
+    answers = _totals_for(words, place, review) if amount else ValueAnswers()
     if amount is None or amount.unit:  # a bare cell may be meant to hold the words themselves
         terms = ReadText(words, index.reader.read(words)).terms
-        answers.offers += _record_offers(dict.fromkeys(terms, 1.0), place, reader)
+        answers.offers += _record_offers(dict.fromkeys(terms, 1.0), place, review)
     return answers
 
 
-def _totals_for(
-    words: str, place: ValueSpan, reader: PaperReader, ranker: CountRanker
-) -> ValueAnswers:
-    facts, amount = reader.period.book.facts, place.mention.amount
+def _totals_for(words: str, place: ValueSpan, review: PaperReview) -> ValueAnswers:
+    facts, amount = review.facts, place.mention.amount
     unit = amount.unit.replace("％", "%") if amount else ""
-    codes = _codes_asked(words, facts, _selection_at(place, reader, ranker), unit)
-    if owner := ranker.owner_at(place):
+    codes = _codes_asked(words, facts, _selection_at(place, review), unit)
+    if owner := review.finder.ranker.owner_at(place):
         codes = (code_for(owner, code) for code in codes)
     fitting = (code for code in codes if figure_of(code) and fits_unit(link_to(code), unit))
     wanted = [*dict.fromkeys(fitting)][:MAX_TOTALS]
@@ -83,7 +79,7 @@ def _totals_for(
         if counted in shown and is_query(total.figure.code):  # it repeats a named figure
             continue
         shown.add(counted)
-        offers = [*_offer(Operand(total.figure.code), place, reader)]
+        offers = [*_offer(Operand(total.figure.code), place, review)]
         answers.offers += offers
         if not offers and (total.value is None or total.basis.is_partial):
             answers.uncounted.append(total)
@@ -91,9 +87,9 @@ def _totals_for(
     return answers
 
 
-def _selection_at(place: ValueSpan, reader: PaperReader, ranker: CountRanker) -> RowSelection:
+def _selection_at(place: ValueSpan, review: PaperReview) -> RowSelection:
     """Return the record filter for a value: the clerk's for the paragraph, or by its text."""
-    scope, read = ranker.scope_at(place), reader.figure_at(place).selection
+    scope, read = review.finder.ranker.scope_at(place), review.reader.figure_at(place).selection
     is_as_read = (scope.subject, scope.months) == (read.session or read.subject, read.days)
     return read if is_as_read else RowSelection(subject=scope.subject, days=scope.months)
 
@@ -145,19 +141,17 @@ def _in_asked_days(asked: AskedFigures, period: Period) -> Iterator[str]:
             yield f"{code}{AGAINST}{LAST_YEAR}"
 
 
-def _offer(operand: Operand, place: ValueSpan, reader: PaperReader) -> Iterator[ValueOffer]:
+def _offer(operand: Operand, place: ValueSpan, review: PaperReview) -> Iterator[ValueOffer]:
     """Yield the operand's value, if it is known exactly and fits the place."""
-    link, records = Link(LinkAuthor.CLERK, (operand,)), reader.period.records
-    linked = resolve(link, place.mention, records)
-    if linked and (words := linked.words_like(place.mention, records.period.book_year)):
-        yield ValueOffer(link, linked.value.name, linked.value.fact, words)
+    offers = review.finder.value_of(Link(LinkAuthor.CLERK, (operand,)), place)
+    return (offer for offer in offers if offer.words)
 
 
 def _record_offers(
-    terms: dict[str, float], place: ValueSpan, reader: PaperReader
+    terms: dict[str, float], place: ValueSpan, review: PaperReview
 ) -> list[ValueOffer]:
     """Return the values of the records that have most of these terms."""
-    index = reader.period.records.index
+    index = review.reader.period.records.index
     scores = index.search({term: weight for term, weight in terms.items() if len(term) > 1})
     entries = sorted((one for one in scores if not one.fact.total), key=scores.__getitem__)
     offers: list[ValueOffer] = []
@@ -166,7 +160,7 @@ def _record_offers(
         fitting = (key for key, value in values if may_stand_for(place.mention, value.mention))
         # A record's line and its columns often give the same value twice.
         by_words: dict[str, ValueOffer] = {}
-        for offer in (offer for key in fitting for offer in _offer(key, place, reader)):
+        for offer in (offer for key in fitting for offer in _offer(key, place, review)):
             by_words.setdefault(offer.words, offer)
         offers += by_words.values()
     return offers[:MAX_RECORDS]

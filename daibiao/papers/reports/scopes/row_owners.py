@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from daibiao.core.places.models import Township, Village
 from daibiao.figures.subjects import Subject
 from daibiao.papers.reports.facts.owner_codes import Owner
-from daibiao.papers.reports.filling.paper_scope import subjects_of
+from daibiao.papers.reports.scopes.paper_scope import subjects_of
 
 
 def owners_by_label(town: Township) -> dict[str, Owner]:

@@ -12,12 +12,14 @@ from daibiao.papers.reports.check_results import (
     ProblemLevel,
     SentenceProblem,
 )
+from daibiao.papers.reports.drafts.chip_values import ShownChip
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding
-from daibiao.papers.reports.drafts.review import DraftReview, ShownChip, UnseenCase
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
-from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.review.paper_review import PaperReview
+from daibiao.papers.reports.review.unseen_cases import UnseenCase
+from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
 from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.text.proofreading.rule import Level as FindingLevel
 
@@ -93,36 +95,33 @@ def value_key(row: ValueRow) -> str:
     return f"value-{row.span}"
 
 
-def list_todos(review: DraftReview, rows: Sequence[ValueRow]) -> list[TodoItem]:
-    """Return a paper's to-dos in text order, with spelling last and no duplicates.
-
-    `rows` are the values of the reviewed draft.
-    """
+def list_todos(review: PaperReview) -> list[TodoItem]:
+    """Return a paper's to-dos in text order, with spelling last and no duplicates."""
     items = [
         *_paragraph_items(review),
-        *_value_items(review, rows),
+        *_value_items(review),
         *changed_chip_items(review),
-        *_sentence_items(review, rows),
+        *_sentence_items(review),
         *_borrowed_items(review),
         *_finding_items(review),
     ]
     return sorted(items, key=lambda item: (item.kind is TodoKind.SPELLING, item.start))
 
 
-def list_hints(review: DraftReview) -> list[TodoItem]:
+def list_hints(review: PaperReview) -> list[TodoItem]:
     """Return the proofreader's guesses, which are underlined but not counted."""
     hints = (one for one in review.heeded if one.finding.level == FindingLevel.HINT)
     return [_of_remarks(TodoKind.REMINDER, [one]) for one in hints if not _is_grouped(one, review)]
 
 
-def _value_items(review: DraftReview, rows: Iterable[ValueRow]) -> Iterator[TodoItem]:
+def _value_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield a to-do for each blank, and each differing value whose finding is not dismissed."""
     noted = zip(review.checked, review.noted, strict=False)
     by_sentence = {sentence.start: remark for sentence, remark in noted}
     # These have items of their own, which hold their corrections.
     taken = [(shown.placed.start, shown.placed.end) for shown in review.changed]
     taken += _spans_of(one for one in review.remarks if one.finding.kind == WRONG_TOTAL)
-    for row in (one for one in rows if one.state.needs_clerk):
+    for row in (one for one in review.rows if one.state.needs_clerk):
         remark = None
         if row.state is not ValueState.OPEN and row.place:
             remark = by_sentence.get(row.place.sentence.start)
@@ -140,24 +139,23 @@ def _value_items(review: DraftReview, rows: Iterable[ValueRow]) -> Iterator[Todo
         )
 
 
-def changed_chip_items(review: DraftReview) -> Iterator[TodoItem]:
+def changed_chip_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield an error to-do for each chip that differs from the current records."""
     for shown in review.changed:
         placed = shown.placed
-        now = f"台账里现在是“{shown.now}{shown.unit}”" if shown.now else "记录已作废或修改"
         yield TodoItem(
             kind=TodoKind.ERROR,
             start=placed.start,
             paragraph=placed.paragraph,
             spans=((placed.start, placed.end),),
-            message=f"写的是“{placed.chip.text}{shown.unit}”，{now}",
+            message=f"写的是“{placed.chip.text}{shown.unit}”，{shown.change}",
             chip=shown,
         )
 
 
-def _sentence_items(review: DraftReview, rows: Sequence[ValueRow]) -> Iterator[TodoItem]:
+def _sentence_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield to-dos for sentence problems other than wrong values, and unconfirmed examples."""
-    differing = [row for row in rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
+    differing = [row for row in review.rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
     for sentence, remark in review.unsettled:
         problems = [one for one in sentence.problems if not _is_of_value(one, sentence, differing)]
         if not problems:
@@ -197,7 +195,7 @@ def _is_of_value(
     )
 
 
-def _paragraph_items(review: DraftReview) -> Iterator[TodoItem]:
+def _paragraph_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield to-dos for last year's paragraphs, suggested paragraphs and open comments."""
     starts = review.draft.starts
     marked: dict[int, list[DraftFinding]] = defaultdict(list)
@@ -227,7 +225,7 @@ def _paragraph_items(review: DraftReview) -> Iterator[TodoItem]:
         )
 
 
-def _borrowed_items(review: DraftReview) -> Iterator[TodoItem]:
+def _borrowed_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield one to-do for each sentence with words that seem to be from another town or year."""
     starts = [sentence.start for sentence in sentences_of(review.draft)] if review.borrowed else []
     by_sentence: dict[int, list[DraftFinding]] = defaultdict(list)
@@ -236,7 +234,7 @@ def _borrowed_items(review: DraftReview) -> Iterator[TodoItem]:
     return (_of_remarks(TodoKind.BORROWED, remarks) for remarks in by_sentence.values())
 
 
-def _finding_items(review: DraftReview) -> Iterator[TodoItem]:
+def _finding_items(review: PaperReview) -> Iterator[TodoItem]:
     for remark in review.heeded:
         finding = remark.finding
         if _is_grouped(remark, review) or finding.level == FindingLevel.HINT:
@@ -250,7 +248,7 @@ def _finding_items(review: DraftReview) -> Iterator[TodoItem]:
         yield _of_remarks(kind, [remark])
 
 
-def _is_grouped(remark: DraftFinding, review: DraftReview) -> bool:
+def _is_grouped(remark: DraftFinding, review: PaperReview) -> bool:
     """Whether a finding shares one to-do with the others of its sentence or paragraph."""
     return remark.finding.kind == BORROWED or _is_in_outdated_prose(remark, review.draft)
 

@@ -8,18 +8,18 @@ from daibiao.figures.codes import figure_of, without_subject
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for
-from daibiao.papers.reports.filling.paragraph_scope import ParagraphScope, whole_period_code
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.reader.selection import RowSelection
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
+from daibiao.papers.reports.scopes.paragraph_scope import ParagraphScope, whole_period_code
+from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 
 
 class CountRanker:
     def __init__(
         self, reader: PaperReader, links: Links, scopes: Mapping[int, ParagraphScope]
     ) -> None:
-        self._reader, self._links, self._scopes = reader.with_links(links), links, scopes
+        self._reader, self._links, self._scopes = reader, links, scopes
         self._scope = reader.period.book.facts.scope
 
     def offers_at(self, place: ValueSpan) -> list[Link]:
