@@ -83,8 +83,8 @@ def test_a_lead_and_its_paragraph_are_set_apart() -> None:
 
 
 def test_uncountable_blanks_stay_open_without_a_guessed_reason() -> None:
-    looked_at = review(written("青山镇2025年工作报告\n编发工作简报XX期。今年开展了XX次。\n"))
-    assert [place.text for place in looked_at.open] == ["XX期", "XX次"]
+    looked_at = review(written("青山镇2025年工作报告\n栽树XX棵。今年开展了XX次。\n"))
+    assert [place.text for place in looked_at.open] == ["XX棵", "XX次"]
     assert [place.why for place in looked_at.open] == ["", ""]
     assert [one.start for one in open_places(looked_at.draft)] == [
         one.start for one in looked_at.open
