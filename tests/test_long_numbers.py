@@ -26,7 +26,7 @@ from daibiao.lib.sign_up_chain import parse_entry
 from daibiao.office.entries.pasted_roster import parse_roster
 from daibiao.ops.backup.tables import all_models
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.writing.sheet.cleared_news import without_numbers
+from daibiao.papers.reports.facts.cleared_news import without_numbers
 from daibiao.papers.walls.queries import is_private
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
 from daibiao.records.matters.models import Opinion

@@ -20,6 +20,7 @@ from daibiao.figures.codes import base_of, figure_of, of_subject, require_figure
 from daibiao.lib.periods import Period
 from daibiao.ops.scope_options import choose_scope
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.facts.contents import NUMBER, contents
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -27,7 +28,6 @@ from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.totals.term_totals import adds_up_by_year
-from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 from tests.support.builders import OPERATOR
 from tests.support.example_town import load_example_town
 

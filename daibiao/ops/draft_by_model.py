@@ -32,6 +32,7 @@ from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.export.pictures import read_pictures
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.fact_book import UNKNOWN_NUMBER
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
@@ -39,7 +40,6 @@ from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper
-from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
 from daibiao.text.documents.reader import read
 
 

@@ -8,9 +8,9 @@ from django.db.models import Q, QuerySet
 
 from daibiao.core.places.models import Township
 from daibiao.lib.news_layout import split_headline
+from daibiao.papers.reports.facts.cleared_news import ClearedNews
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, StoryPart, towns_of
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.text.documents.paper import Paper, body, line
 
 BULLETINS = "bulletins"

@@ -8,12 +8,12 @@ from daibiao.core.places.models import Township
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.binder.evidence import Evidence, Scope
+from daibiao.papers.reports.facts.cleared_news import ClearedNews
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.stories.hints import possible_residents
 from daibiao.papers.reports.stories.story import COLUMNS
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.records.catalogue.named_people import NamedPeople
 from daibiao.records.matters.models import Opinion

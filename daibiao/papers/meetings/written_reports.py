@@ -16,11 +16,11 @@ from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.time_words import years_in_words
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.totals.reporting_year import year_heard_at_session
 from daibiao.papers.reports.writing.outlines import BY_SLUG
-from daibiao.papers.reports.writing.sentences.time_words import years_in_words
 from daibiao.records.congress.models import AgendaItem
 from daibiao.records.congress.models.agenda import Topic
 from daibiao.records.congress.results import VoteResult

@@ -34,6 +34,8 @@ from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS, log_report_ev
 from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.export.word_files import read_word_file, word_file_of
+from daibiao.papers.reports.facts.earlier_texts import digest_of
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -55,8 +57,6 @@ from daibiao.papers.reports.writing.outlines.carry_over import carry_over
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_shortcomings_marked
 from daibiao.papers.reports.writing.outlines.outline import with_current_occasion
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.past_report import digest_of
 from daibiao.text.prose.cells import is_blank_cell, tables_in
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.reported_year import Basis

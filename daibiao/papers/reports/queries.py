@@ -34,12 +34,14 @@ from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.review import DraftReview, review, text_to_bind
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
+from daibiao.papers.reports.drafts.sections import outlook_start
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, unmarked_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -58,8 +60,6 @@ from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
-from daibiao.papers.reports.writing.outlines.sections import outlook_start
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.text.proofreading.facts import HouseStyle
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.vocabulary import Names

@@ -15,11 +15,11 @@ from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.facts.period_facts import PeriodFacts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.sheet.answer import read_answer
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
-from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 from tools.evaluate.speeches.changes import Change, changes_of
 
 _FACT = re.compile(r"^［(\d+)］(.*)$", re.MULTILINE)

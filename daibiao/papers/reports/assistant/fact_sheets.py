@@ -20,6 +20,8 @@ from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper, draft_paper
 from daibiao.papers.reports.editing.storage import store_fields
+from daibiao.papers.reports.facts.cleared_news import release_news
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
@@ -30,7 +32,6 @@ from daibiao.papers.reports.writing.outlines.described import described_form, is
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper, read_answer
 from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
-from daibiao.papers.reports.writing.sheet.cleared_news import release_news
 from daibiao.papers.reports.writing.sheet.entries import (
     DECLINED,
     FactSheetEntry,
@@ -39,7 +40,6 @@ from daibiao.papers.reports.writing.sheet.entries import (
     renumbered,
     with_case_choices,
 )
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.left_out_items import with_items_left_out
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.past_report import PastReport, find_past_report

@@ -14,16 +14,16 @@ from daibiao.papers.reports.assistant.fact_sheets import (
     describe_again,
     make_sheet,
 )
-from daibiao.papers.reports.facts.material import save_note
-from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
-from daibiao.papers.reports.writing.sheet.cleared_news import (
+from daibiao.papers.reports.facts.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
     MaskingChoices,
     release_news,
 )
+from daibiao.papers.reports.facts.fact_book import is_item_key
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote, Report
 from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord, doubtful_words, text_mark
-from daibiao.papers.reports.writing.sheet.fact_book import is_item_key
 from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 
 

@@ -41,6 +41,7 @@ from daibiao.papers.reports.assistant.revisions.text_comparison import (
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.drafts.citation_marks import without_citations
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import (
     MarginNote,
@@ -59,6 +60,7 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -69,14 +71,12 @@ from daibiao.papers.reports.writing.outlines.headings import kinds_within, with_
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sheet.answer import AnsweredPaper, citation_notes
 from daibiao.papers.reports.writing.sheet.chat_remarks import speaks_to_user
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import (
     bare_words,
     cites_facts,
     doubt_about_ending,
     parse_lines,
     parse_lines_with_notes,
-    without_citations,
 )
 from daibiao.text.documents import docx
 from daibiao.text.documents.errors import UnreadableDocument

@@ -17,7 +17,7 @@ from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.named_events import AS_OF, NamedEvent
 from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.terms import SAME_CLAUSE, ReadText
-from daibiao.papers.reports.writing.sheet.contents import contents
+from daibiao.papers.reports.facts.contents import contents
 
 # A score in which a pair of characters that only one fact has counts about 1.
 MIN_CLEAR_FIT = 3.0  # below it, the words fit nothing well enough to be offered or called wrong

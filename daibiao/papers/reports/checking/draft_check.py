@@ -33,12 +33,11 @@ from daibiao.papers.reports.checking.verdicts import compare_value
 from daibiao.papers.reports.drafts.draft import Chip, Draft, piece_text
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
-from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, DraftSentence, sentences_of
+from daibiao.papers.reports.facts.fact_book import SETTING, FactBook
+from daibiao.papers.reports.facts.returned_masks import mask_problems
 from daibiao.papers.reports.facts.typed_values import TYPED
 from daibiao.papers.reports.links import NO_LINKS, Link, LinkAuthor, Links, Operand
-from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
-from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS
-from daibiao.papers.reports.writing.sheet.returned_masks import mask_problems
 from daibiao.text.prose.clauses import blanked
 
 NO_READINGS: Mapping[str, str] = {}

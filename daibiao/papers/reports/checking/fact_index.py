@@ -9,7 +9,7 @@ from math import fsum, log
 from daibiao.papers.reports.check_results import NEWS_LABEL, OTHER_WORDS, Fact, FactTotal
 from daibiao.papers.reports.checking.mentions import MentionReader, ValueMention, amount_mention
 from daibiao.papers.reports.checking.terms import Closeness, ReadText, Terms, strength, terms_of
-from daibiao.papers.reports.writing.sheet.contents import NUMBER
+from daibiao.papers.reports.facts.contents import NUMBER
 from daibiao.text.prose.quantities.amounts import Amount, Bound
 from daibiao.text.prose.segmentation import SENTENCE
 

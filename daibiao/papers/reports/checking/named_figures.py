@@ -7,6 +7,7 @@ from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.links import Link
@@ -23,7 +24,6 @@ from daibiao.papers.reports.uploads.renewing.numbers import (
 )
 from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 MAX_TEXTS_KEPT = 4
 

@@ -15,8 +15,8 @@ from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.rounding import says_truly
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.links import NO_LINKS, Links
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 
 def link_numbers(

@@ -5,8 +5,8 @@ from itertools import groupby
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.drafts.draft import BODY, NOTE, ROWS, Draft, Paragraph
+from daibiao.papers.reports.drafts.sections import OUTLOOK, outlook_start
 from daibiao.papers.reports.drafts.sentences import DraftSentence
-from daibiao.papers.reports.writing.outlines.sections import OUTLOOK, outlook_start
 from daibiao.text.prose.reported_year import is_title_of_plan
 
 _WITHOUT_FACTS = frozenset({"issued_on", "number", "imprint", "annex", "corner", "postscript"})

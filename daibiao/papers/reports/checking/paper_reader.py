@@ -24,12 +24,11 @@ from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, ROWS, Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of
-from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
+from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, DraftSentence, sentences_of
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.tables.form_cells import cells_without_count
-from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS
 from daibiao.text.documents.outline import parse_numbering
 from daibiao.text.prose.cells import is_blank_cell
 from daibiao.text.prose.clauses import blanked

@@ -14,10 +14,10 @@ from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords
+from daibiao.papers.reports.facts.contents import contents
+from daibiao.papers.reports.facts.fact_book import FactBook
+from daibiao.papers.reports.facts.period_facts import PeriodFacts
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 
 MAX_CACHED_SENTENCES = 4000
 _INDEX = "fact index"

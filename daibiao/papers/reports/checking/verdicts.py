@@ -38,7 +38,7 @@ from daibiao.papers.reports.checking.named_events import AS_OF
 from daibiao.papers.reports.checking.stock_wording import is_stock
 from daibiao.papers.reports.checking.terms import acts, terms_of
 from daibiao.papers.reports.checking.wording import content_words, is_named, names_other_power
-from daibiao.papers.reports.writing.sheet.contents import contents
+from daibiao.papers.reports.facts.contents import contents
 from daibiao.text.prose.quantities.amounts import Amount, Bound
 
 # Scores, in which a pair of characters that only one fact has counts about 1.

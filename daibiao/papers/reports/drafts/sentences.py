@@ -13,6 +13,7 @@ from daibiao.papers.reports.drafts.list_rows import is_as_listed
 
 Pieces = tuple[Piece, ...]
 FINGERPRINT_LENGTH = 10
+MAX_SENTENCE_CHARS = 1000
 _SENTENCE_END = re.compile("([。！？]+[”’」]?)")
 _ITEM = re.compile(f"(?:^|[：；])[{ONE_TO_TEN}]是")
 

@@ -30,7 +30,7 @@ from daibiao.papers.reports.writing.outlines.items import (
     without_emptied_items,
     without_item_paragraph,
 )
-from daibiao.papers.reports.writing.outlines.sections import place_for
+from daibiao.papers.reports.writing.outlines.placement import place_for
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import (
     OWN,

@@ -30,12 +30,12 @@ from daibiao.papers.reports.editing.storage import (
     store_filled,
     write_draft,
 )
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.links import Link, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
 MAX_OFFERED = 8
 

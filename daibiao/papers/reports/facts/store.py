@@ -29,6 +29,7 @@ from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.queries import Rows
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
+from daibiao.papers.reports.facts.time_words import scope_words
 from daibiao.papers.reports.facts.typed_values import TypedFacts, stated_rows, typed_facts
 from daibiao.papers.reports.models import RecordNote, StatedFact
 from daibiao.papers.reports.reader.town_names import load_place_names
@@ -158,6 +159,11 @@ class ReportFacts:
     def typed(self) -> TypedFacts:
         """The numbers typed into blanks of this period's papers; empty with `only_confirmed`."""
         return {} if self.only_confirmed else typed_facts(self.scope, stated_rows(self.scope))
+
+    @cached_property
+    def scope_words(self) -> dict[str, str]:
+        """The words for the paper's place and period, by placeholder: `place`, `since` etc."""
+        return scope_words(self.scope)
 
     @cached_property
     def residents(self) -> ResidentNames:

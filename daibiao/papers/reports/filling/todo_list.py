@@ -15,10 +15,10 @@ from daibiao.papers.reports.check_results import (
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding
 from daibiao.papers.reports.drafts.review import DraftReview, ShownChip, UnseenCase
+from daibiao.papers.reports.drafts.sections import is_prose
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
-from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.text.proofreading.rule import Level as FindingLevel
 
 Span = tuple[int, int]

@@ -20,15 +20,15 @@ from daibiao.papers.reports.check_results import (
 )
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.period_records import PeriodRecords
+from daibiao.papers.reports.drafts.citation_marks import without_marks
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
-from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, sentences_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
 from daibiao.text.documents import docx
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.facts import BoundNumber, Mismatch

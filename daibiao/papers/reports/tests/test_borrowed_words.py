@@ -6,16 +6,16 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.checking.borrowing.alternatives import alternatives_for
 from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.particulars import find_particulars
-from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
 from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, chip
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.editing.from_records.borrowed_alternatives import alternatives_for
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
+from daibiao.papers.reports.writing.outlines.titles import kind_of_paper
 from daibiao.text.proofreading.times.campaigns import find_campaigns
 from tests.support.builders import a_county, a_deputy, a_township, a_training
 

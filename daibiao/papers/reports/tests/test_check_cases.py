@@ -17,15 +17,14 @@ from daibiao.papers.reports.checking.period_records import PeriodRecords
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, read_line
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
-from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, sentences_of
+from daibiao.papers.reports.facts.fact_book import SETTING, FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.facts.typed_values import TYPED
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection
 from daibiao.papers.reports.tests.small_town import YEAR
-from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
-from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Opinion

@@ -13,20 +13,21 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.drafts.sections import outlook_start
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper, events_for
 from daibiao.papers.reports.facts.citations import Citation
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.patterns import parse, placeholders
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.facts.time_words import scope_words
 from daibiao.papers.reports.queries import load_draft_context
 from daibiao.papers.reports.signing.overlap import shared_share
 from daibiao.papers.reports.writing.outlines import BY_SLUG, FORMS
 from daibiao.papers.reports.writing.outlines.form import PaperOutline, parts_in
-from daibiao.papers.reports.writing.outlines.sections import outlook_start
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe, write_paragraph
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer, parse, placeholders
-from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 
 BROKEN = re.compile(

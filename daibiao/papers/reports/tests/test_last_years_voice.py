@@ -28,7 +28,7 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.outlines.outline import OutdatedParagraph, outdated_paragraphs
-from daibiao.papers.reports.writing.outlines.sections import place_for
+from daibiao.papers.reports.writing.outlines.placement import place_for
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in, standing_part
 from daibiao.records.events.models import Event
 from tests.support.builders import OPERATOR, a_township, a_training

@@ -6,9 +6,9 @@ from daibiao.core.people.models import Role, User
 from daibiao.core.places.models import Township, Village
 from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.office.entries.hidden_names import remember_answers
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, MaskingChoices
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_deputy, a_township, an_account
 

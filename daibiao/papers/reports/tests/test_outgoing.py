@@ -12,6 +12,7 @@ from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet, outgoing_of
 from daibiao.papers.reports.assistant.revision_orders import place_order
 from daibiao.papers.reports.facts.details import QuotingKind, text
+from daibiao.papers.reports.facts.fact_book import NEWS, FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report
@@ -39,7 +40,6 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind

@@ -6,11 +6,11 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.sheet.cases import OutgoingCase
 from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 
 KEY, NEWS_KEY = "record.opinion.whole@id=1", "record.opinion.news@id=1"

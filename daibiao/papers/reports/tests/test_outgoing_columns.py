@@ -16,6 +16,8 @@ from daibiao.core.registers.town_texts import rows_of_town, tables_with_texts
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.fact_book import FactBook
+from daibiao.papers.reports.facts.period_facts import PeriodFacts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.queries import draft_of_report
@@ -26,9 +28,7 @@ from daibiao.papers.reports.tests.drafting import (
 )
 from daibiao.papers.reports.tests.test_fact_sheet import request_of
 from daibiao.papers.reports.tests.test_outgoing import polish
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
-from daibiao.papers.reports.writing.sheet.period_facts import PeriodFacts
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR
 from tests.support.every_column import MADE_BY_STEPS, fill_empty_tables, is_typed_text

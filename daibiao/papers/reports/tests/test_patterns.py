@@ -7,13 +7,9 @@ from itertools import combinations
 
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.facts.patterns import parse, placeholders
+from daibiao.papers.reports.facts.rendering import Filled, PatternRenderer
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import (
-    Filled,
-    PatternRenderer,
-    parse,
-    placeholders,
-)
 
 FACT = "□"
 BROKEN = re.compile(

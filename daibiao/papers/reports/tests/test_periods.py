@@ -6,8 +6,8 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.time_words import scope_words
 from daibiao.papers.reports.periods import custom_span, spans_of, term_span
-from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.web.desk.figures.term_review import years_in
 
 OFFICE = Period(date(2025, 1, 1), date(2025, 11, 20))

@@ -11,12 +11,12 @@ from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.linking.request import LinkRequest
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.facts.cleared_news import ClearedNews
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
 from daibiao.papers.reports.tests.drafting import a_suggestion
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews
 from daibiao.records.activities.models.activities import Activity, ActivityKind
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion

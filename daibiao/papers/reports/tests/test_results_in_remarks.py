@@ -8,12 +8,12 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.facts import phrases
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.stories.sources import result_in_remark, result_of_work
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted, text_of
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Suggestion

@@ -5,10 +5,11 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.borrowed_sentences import borrowed_rows, take_alternative
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
+from daibiao.papers.reports.filling.borrowed_answers import keep_words
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers

@@ -13,9 +13,10 @@ from daibiao.papers.reports.assistant.revisions.text_comparison import (
     compare_text,
     split_off_tables,
 )
+from daibiao.papers.reports.drafts.citation_marks import without_citations
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
-from daibiao.papers.reports.writing.sheet.incoming import parse_lines, without_citations
+from daibiao.papers.reports.writing.sheet.incoming import parse_lines
 from daibiao.text.documents.outline import is_heading
 from tests.support.shared_samples import SAMPLES
 

@@ -12,13 +12,13 @@ from daibiao.papers.reports.assistant.revisions.placeholders import with_placeho
 from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for, template_job, with_links
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town
 from daibiao.papers.reports.uploads.reader import UploadedReport
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from tests.support.link_answers import answer_to
 from tests.support.word_templates import parts_of

@@ -19,10 +19,10 @@ from daibiao.county.tests.files import YEAR, trusted
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.cell_writer import fill_cells
+from daibiao.papers.reports.facts.contents import contents
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.records.matters.models import Opinion
 from daibiao.web.county.workbooks import write_sheet
 from tests.support.builders import OPERATOR, a_county, a_deputy, a_township, an_account

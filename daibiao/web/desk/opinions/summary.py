@@ -14,13 +14,13 @@ from daibiao.core.registers.personal_data import PersonalData
 from daibiao.core.registers.rules import Question
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.office.entries.record_steps import find_step
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.sheet.cleared_news import (
+from daibiao.papers.reports.facts.cleared_news import (
     ClearedNews,
     UntaggedNews,
     without_numbers,
 )
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.models import towns_of
 from daibiao.records.matters.additions import parse_additions
 from daibiao.records.matters.models import Opinion
 from daibiao.records.matters.models.secrecy import NO_SUMMARY, hide_speaker

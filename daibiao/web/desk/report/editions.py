@@ -34,6 +34,7 @@ from daibiao.papers.reports.export.word_files import (
     read_word_file,
     word_file_of,
 )
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts, valid_citation
@@ -51,7 +52,6 @@ from daibiao.papers.reports.signing.editions import (
     signed_sentences,
 )
 from daibiao.papers.reports.signing.publishing import publish, text_of_edition, unpublish
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.text.documents.file_cleaning import clean_any_file
 from daibiao.web.desk.access import Desk

@@ -44,6 +44,7 @@ from daibiao.papers.reports.assistant.returned_texts import (
 from daibiao.papers.reports.assistant.revisions.comparison import DraftComparison
 from daibiao.papers.reports.assistant.revisions.text_comparison import NotPlaced
 from daibiao.papers.reports.drafts.margin_notes import identity_of
+from daibiao.papers.reports.facts.cleared_news import OMISSION
 from daibiao.papers.reports.model_requests import request_of, send_request
 from daibiao.papers.reports.models import (
     UNSORTED_NEWS,
@@ -54,7 +55,6 @@ from daibiao.papers.reports.models import (
 )
 from daibiao.papers.reports.writing.sheet.answer import require_paper
 from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
-from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION
 from daibiao.papers.reports.writing.sheet.incoming import (
     MAX_ANSWER_CHARS,
     IncomingLine,

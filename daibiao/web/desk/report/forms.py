@@ -14,7 +14,6 @@ from daibiao.core.files.queries import files_of
 from daibiao.core.people.models import Person
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
 from daibiao.papers.reports.creation import ReportStart
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.first_draft import (
@@ -53,6 +52,7 @@ from daibiao.papers.reports.uploads.reader import (
 from daibiao.papers.reports.uploads.structure import load_structure
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
+from daibiao.papers.reports.writing.outlines.titles import kind_of_paper
 from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.reported_year import Basis

@@ -13,11 +13,12 @@ from django.views.decorators.http import require_POST, require_safe
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.assistant.revisions.outline import describe_length
-from daibiao.papers.reports.checking.borrowing.source import PaperSource, kind_of_paper, prose_of
+from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.findings import NOT_RECORDED
 from daibiao.papers.reports.drafts.language_model import queue_model_check
 from daibiao.papers.reports.export.formula_cells import formula_cells
+from daibiao.papers.reports.facts.earlier_texts import digest_of
 from daibiao.papers.reports.filling.papers_for_each import changed_copies
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
@@ -27,7 +28,7 @@ from daibiao.papers.reports.queries import draft_of_report, templates_of
 from daibiao.papers.reports.signing.approval import describe_approval
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
-from daibiao.papers.reports.writing.sheet.past_report import digest_of
+from daibiao.papers.reports.writing.outlines.titles import kind_of_paper
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_desk_and_report, get_writable_report
 from daibiao.web.desk.report.cards import CardAction

@@ -21,7 +21,7 @@ from daibiao.office.entries.term_start import save_term
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
-from daibiao.papers.reports.filling.borrowed_rows import say_whose
+from daibiao.papers.reports.filling.borrowed_answers import say_whose
 from daibiao.papers.reports.filling.paper_scope import (
     WHOLE_TOWN,
     PaperSubject,

@@ -29,6 +29,7 @@ from daibiao.papers.reports.editing.from_records.text_suggestions import (
 )
 from daibiao.papers.reports.editing.paragraph_edits import decide
 from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
@@ -43,7 +44,6 @@ from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences, unused_sentences
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.web.desk.report.access import get_desk_and_report, parse_number
 from daibiao.web.desk.report.edit_forms import (

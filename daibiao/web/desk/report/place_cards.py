@@ -10,10 +10,11 @@ from django.views.decorators.http import require_safe
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.figures.codes import figure_of, subject_of
 from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.borrowed_sentences import borrowed_rows
+from daibiao.papers.reports.drafts.sections import is_prose
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.editing.from_records.stored_items import sentences_that_may_answer
 from daibiao.papers.reports.filling.blank_links import BlankLinker
-from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows
 from daibiao.papers.reports.filling.lists.choices import open_place_at
 from daibiao.papers.reports.filling.lists.notes import note_on
 from daibiao.papers.reports.filling.lists.settings import BY_HAND, NOTHING
@@ -34,7 +35,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.signing.approval import is_own_remark, open_remarks
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.outlines.outline import outdated_paragraphs
-from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import get_writable_report
 from daibiao.web.desk.report.card_answers import (

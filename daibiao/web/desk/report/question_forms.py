@@ -8,11 +8,11 @@ from django import forms
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
 from daibiao.papers.reports.facts.material import NamesResident, last_years_answers
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines import year_plan
 from daibiao.papers.reports.writing.sentences.answer_frames import answer_frames
 from daibiao.papers.reports.writing.sentences.catalogue import highlight_of, subjects
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.web.office_wording import worded
 
 MAX_NAME_LENGTH = 30

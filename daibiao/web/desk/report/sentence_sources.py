@@ -18,11 +18,11 @@ from daibiao.papers.reports.editing.sentence_facts import (
     likely_facts,
     set_fact,
 )
+from daibiao.papers.reports.facts.fact_book import SETTING, FactBook
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import check_report
-from daibiao.papers.reports.writing.sheet.fact_book import SETTING, FactBook
 from daibiao.web.desk.report.access import get_desk_and_report
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
 from daibiao.web.desk.report.page import render_part

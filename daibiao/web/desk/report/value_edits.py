@@ -5,8 +5,9 @@ from typing import Any
 from django import forms
 
 from daibiao.core.registers.author import Author
+from daibiao.papers.reports.borrowed_sentences import take_alternative
 from daibiao.papers.reports.editing.storage import DraftConflict
-from daibiao.papers.reports.filling.borrowed_rows import keep_words, take_alternative
+from daibiao.papers.reports.filling.borrowed_answers import keep_words
 from daibiao.papers.reports.filling.rescoping import rescope_paragraph
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_answers import TableAnswers, adopt_offer, take_answers

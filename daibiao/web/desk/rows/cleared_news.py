@@ -13,10 +13,10 @@ from django.views.decorators.http import require_http_methods
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.editing.from_records.news_piece import follow_account
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, correct_news
 from daibiao.papers.reports.facts.material import note_of
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import towns_of
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, correct_news
 from daibiao.web.desk.access import get_desk
 from daibiao.web.desk.rows.access import get_row
 from daibiao.web.form_input import ListField, describe_errors, posted_data, status_of

@@ -27,6 +27,7 @@ from daibiao.papers.reports.editing.from_records.news_piece import (
     take_in_account,
 )
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
+from daibiao.papers.reports.facts.cleared_news import release_news
 from daibiao.papers.reports.facts.details import value_at
 from daibiao.papers.reports.facts.material import (
     note_of,
@@ -41,7 +42,6 @@ from daibiao.papers.reports.stories.questions import questions_for
 from daibiao.papers.reports.stories.sources import StorySource, as_statement, sources_of
 from daibiao.papers.reports.stories.story import COLUMNS, story_of
 from daibiao.papers.reports.writing.outlines import FORMS
-from daibiao.papers.reports.writing.sheet.cleared_news import release_news
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion

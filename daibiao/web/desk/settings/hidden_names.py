@@ -20,10 +20,10 @@ from daibiao.office.entries.hidden_names import (
     remember_answers,
     rule_on_name,
 )
+from daibiao.papers.reports.facts.cleared_news import MAX_WORD_LENGTH
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.sheet.cleared_news import MAX_WORD_LENGTH
 from daibiao.papers.reports.writing.sheet.public_text import PublicText
 from daibiao.records.catalogue.reader import OTHER_OFFICE, OUTSIDER, Reader
 from daibiao.text.prose.name_senses import Sense

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from rapidfuzz import fuzz
 
 from daibiao.papers.reports.assistant.revisions.outline import HeadedLines, after_gaps
-from daibiao.papers.reports.writing.outlines.sections import OUTLOOK
+from daibiao.papers.reports.drafts.sections import OUTLOOK
 from daibiao.papers.reports.writing.sheet.chat_remarks import is_close
 from daibiao.text.prose.clauses import character_pairs
 

@@ -1,28 +1,18 @@
 """Remember the text that a paper was started from, and measure how much of it is still there."""
 
-import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass
 from hashlib import sha256
 from typing import Any
 
-from daibiao.core.places.models import Township
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
-from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.text.prose.normalization.tidy import tidy_text
 from daibiao.text.prose.quantities.slots import find_slots
 
 DIGEST_CHARS = 8
 _DIGESTS = ("clauses", "numbers")
-_KINDS = (
-    ("五年|任期|本届", "term"),
-    ("半年", "half-year"),
-    ("建议.*办理", "suggestions"),
-    ("人大(?:主席团)?.{0,6}工作(?:情况)?汇报", "briefing"),
-    ("人大(?:主席团)?.{0,6}工作总结", "summary"),
-)
 _CLAUSE = lazy_re(r"[^，。；：！？\n\t]+")
 _TOWN = lazy_re("^.{0,4}[镇乡]")  # its name is replaced in a clause that is copied all the same
 _NOT_WORDING = lazy_re(r"(?<=[\dXx×])[余多]|[^\u4e00-\u9fff]")
@@ -71,13 +61,6 @@ class PaperSource:
         clauses = [*_clauses(text)]
         copied = sum(len(clause) for clause in clauses if _digest(clause) in self.clauses)
         return copied / max(1, sum(map(len, clauses)))
-
-
-def kind_of_paper(title: str, town: Township) -> str:
-    """Return the slug of the built-in paper that a title names, or ""."""
-    named = (slug for words, slug in _KINDS if re.search(words, title))
-    slug = next(named, main_form(town) if "工作报告" in title else "")
-    return slug if slug and BY_SLUG[slug].is_for(town) else ""
 
 
 def prose_of(draft: Draft) -> str:

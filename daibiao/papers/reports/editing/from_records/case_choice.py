@@ -27,6 +27,7 @@ from daibiao.papers.reports.facts.material import (
     save_story,
     state_facts,
 )
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import (
     MAX_MATTERS_READ,
@@ -44,7 +45,6 @@ from daibiao.papers.reports.writing.outlines.composer import paper_recipe
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR, case_sentence
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 MAX_CHOSEN = 20
 CHOSEN = "chosen"

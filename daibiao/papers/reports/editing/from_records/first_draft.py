@@ -32,6 +32,7 @@ from daibiao.papers.reports.facts.details import value_at
 from daibiao.papers.reports.facts.material import main_record
 from daibiao.papers.reports.facts.queries import confirmed
 from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
@@ -42,7 +43,6 @@ from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.outlines.described import is_described, working_title
 from daibiao.papers.reports.writing.outlines.form import OutlineLine, PaperOutline
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.catalogue import BY_SLUG as REGISTERS
 from daibiao.text.documents.paper import Join
 

@@ -7,6 +7,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
+from daibiao.papers.reports.drafts.sections import outlook_start
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -15,7 +16,6 @@ from daibiao.papers.reports.totals.counting import towns_without_rows
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe, subjects_in
-from daibiao.papers.reports.writing.outlines.sections import outlook_start
 from daibiao.papers.reports.writing.sentences.catalogue import (
     covered_by,
     highlight_of,

@@ -7,10 +7,10 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.news_layout import is_author_line, is_furniture, split_headline
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.editing.storage import UndoableAction, write_draft
+from daibiao.papers.reports.facts.cleared_news import OMISSION, ClearedNews
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import RecordNote, Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION, ClearedNews
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.editing.from_records.first_draft import DraftedPaper
 from daibiao.papers.reports.editing.from_records.news_piece import with_account
+from daibiao.papers.reports.facts.cleared_news import OMISSION, ClearedNews
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.stories.key_words import key_words
@@ -15,7 +16,6 @@ from daibiao.papers.reports.writing.outlines.headings import (
     heading_words,
     renumber_headings,
 )
-from daibiao.papers.reports.writing.sheet.cleared_news import OMISSION, ClearedNews
 from daibiao.text.prose.segmentation import SENTENCE
 
 MAX_ITEMS_ON_A_DEPUTY = 3

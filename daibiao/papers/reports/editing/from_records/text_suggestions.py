@@ -5,6 +5,11 @@ from collections.abc import Iterator
 
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
+from daibiao.papers.reports.drafts.sections import (
+    fault_paragraphs,
+    is_prose,
+    outlook_start,
+)
 from daibiao.papers.reports.drafts.sentences import (
     Pieces,
     chips_of,
@@ -15,11 +20,6 @@ from daibiao.papers.reports.drafts.sentences import (
 from daibiao.papers.reports.editing.from_records.past_texts import earlier_drafts, uploaded_texts
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.writing.outlines.sections import (
-    fault_paragraphs,
-    is_prose,
-    outlook_start,
-)
 from daibiao.papers.reports.writing.outlines.standing import standing_part, tells_event
 from daibiao.papers.reports.writing.sentences.catalogue import (
     covered_by,

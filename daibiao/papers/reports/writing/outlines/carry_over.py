@@ -8,6 +8,7 @@ from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, m
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.recipe import ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text, split_sentences
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.breaks import (
     joined,
@@ -42,7 +43,6 @@ from daibiao.papers.reports.writing.sentences.paragraphs import (
     write_paragraph,
 )
 from daibiao.papers.reports.writing.sentences.planning import CASE_SEPARATOR
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 
 def carry_over(

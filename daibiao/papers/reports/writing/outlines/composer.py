@@ -6,6 +6,7 @@ from dataclasses import replace
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import chips_of
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.writing.outlines.breaks import (
     on_whole_paragraphs,
@@ -32,7 +33,6 @@ from daibiao.papers.reports.writing.sentences.paragraphs import (
     slotted_sentences,
     write_paragraph,
 )
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 MIN_ATTACHED_FIGURES = 8  # fewer are no table; the text has room for them
 

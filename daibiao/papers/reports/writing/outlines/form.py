@@ -116,6 +116,7 @@ class PaperOutline(BaseModel):
 
     `books` are the registers whose records it can be about; `span` is the period that it always
     covers. A paper that the clerk describes has that line in `about`, and may have a `requirement`.
+    `brief` tells a chat model who gets the paper and which parts it has.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -123,6 +124,7 @@ class PaperOutline(BaseModel):
     slug: str
     name: str
     about: str
+    brief: str = ""
     lines: tuple[OutlineLine, ...]
     parts: tuple[RequiredPart, ...]
     scope: Literal["town", "event", "deputy", "county"] = "town"

@@ -13,7 +13,7 @@ from daibiao.figures.codes import figure_of
 from daibiao.papers.reports.drafts.draft import MARKS, Piece
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, plain_text
 from daibiao.papers.reports.writing.outlines.items import ParagraphItem
-from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS
+from daibiao.papers.reports.writing.outlines.placement import SHORTCOMINGS
 from daibiao.papers.reports.writing.outlines.standing import is_opening, split_clauses
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects, subjects
 from daibiao.records.matters.topics import propose_topic

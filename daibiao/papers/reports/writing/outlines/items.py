@@ -7,12 +7,12 @@ from itertools import chain
 
 from daibiao.lib.numerals import ONE_TO_TEN, in_chinese
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, merge_text
+from daibiao.papers.reports.drafts.sections import MAX_HEADING
 from daibiao.papers.reports.drafts.sentences import Pieces, plain_text, split_sentences
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.writing.outlines.headings import without_paragraph
 from daibiao.papers.reports.writing.outlines.last_year_marks import mark_sentence, strip_marks
-from daibiao.papers.reports.writing.outlines.sections import MAX_HEADING
 from daibiao.papers.reports.writing.outlines.standing import as_sentence, split_clauses, tells_event
 from daibiao.papers.reports.writing.sentences.paragraphs import subject_of
 

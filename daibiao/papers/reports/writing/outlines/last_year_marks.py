@@ -8,9 +8,9 @@ from itertools import chain
 from rapidfuzz import fuzz
 
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, Piece, merge_text
+from daibiao.papers.reports.drafts.sections import OUTLOOK, fault_paragraphs, is_prose
 from daibiao.papers.reports.drafts.sentences import Pieces, plain_text, split_sentences
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.writing.outlines.sections import OUTLOOK, fault_paragraphs, is_prose
 
 MIN_EDITED_RATIO = 60
 

@@ -12,6 +12,12 @@ from itertools import chain
 
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, DraftInset, Paragraph
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
+from daibiao.papers.reports.drafts.sections import (
+    MAX_HEADING,
+    fault_paragraphs,
+    is_prose,
+    outlook_start,
+)
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of, fingerprint, plain_text
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
@@ -31,12 +37,6 @@ from daibiao.papers.reports.writing.outlines.items import (
     without_empty_items,
 )
 from daibiao.papers.reports.writing.outlines.last_year_marks import mark_sentence, strip_marks
-from daibiao.papers.reports.writing.outlines.sections import (
-    MAX_HEADING,
-    fault_paragraphs,
-    is_prose,
-    outlook_start,
-)
 from daibiao.papers.reports.writing.outlines.standing import (
     is_frame,
     is_opening,

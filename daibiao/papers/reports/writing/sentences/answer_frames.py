@@ -4,11 +4,11 @@ from dataclasses import dataclass
 
 from daibiao.papers.reports.drafts.recipe import Readership
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import StatedFact
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 
 _STAND_IN = "〓〓"
 

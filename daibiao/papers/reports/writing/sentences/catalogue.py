@@ -11,6 +11,7 @@ from pydantic import BaseModel, ConfigDict
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, Readership
+from daibiao.papers.reports.facts.contents import contents
 from daibiao.records.activities.models.activities import NamedKind
 
 OTHER = "other"  # takes the starred records of registers that no subject claims
@@ -138,7 +139,11 @@ def subjects() -> dict[str, ParagraphSubject]:
             if original := sentence.pop("like", ""):
                 key, _, other = original.partition(".")
                 table["sentences"][name] = tables[key]["sentences"][other] | sentence
-    return {key: ParagraphSubject.model_validate(table) for key, table in tables.items()}
+    loaded = {key: ParagraphSubject.model_validate(table) for key, table in tables.items()}
+    for key, subject in loaded.items():
+        if subject.keywords and key not in contents().subjects:
+            raise ValueError(f"the subject {key} needs a label under [subjects] in contents.toml")
+    return loaded
 
 
 def _for_each_field(source: str) -> str:

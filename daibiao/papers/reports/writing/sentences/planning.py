@@ -9,6 +9,7 @@ from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.selection import day_of, rank_by_story
 from daibiao.papers.reports.facts.store import (
@@ -27,7 +28,6 @@ from daibiao.papers.reports.writing.sentences.catalogue import (
     subjects,
 )
 from daibiao.papers.reports.writing.sentences.grouping import KEY_SEPARATOR, group_events
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.activities.models.activities import REPORT_MEETING, NamedKind
 from daibiao.text.prose.quantities.values import find_quantities
 

@@ -8,10 +8,10 @@ from daibiao.lib.excerpts import excerpt
 from daibiao.papers.reports.drafts.draft import BODY, ROWS, Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import (
     FOOT_KINDS,
     HEAD_KINDS,

@@ -18,19 +18,19 @@ from daibiao.papers.reports.check_results import DIGEST_LENGTH
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.facts import phrases
 from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.cleared_news import (
+    ClearedNews,
+    MaskingChoices,
+    tells_of_need,
+)
 from daibiao.papers.reports.facts.details import RESULT, QuotingKind
+from daibiao.papers.reports.facts.fact_book import FactBook, RecordClauses, is_item_key
 from daibiao.papers.reports.facts.kinds import KINDS
 from daibiao.papers.reports.facts.store import NOTE, CitableRecord, quoting_of
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.stories.repeats import RepeatFinder
 from daibiao.papers.reports.stories.sources import result_in_remark
 from daibiao.papers.reports.stories.story import MATTERS, UNSEEN, WHOLE
-from daibiao.papers.reports.writing.sheet.cleared_news import (
-    ClearedNews,
-    MaskingChoices,
-    tells_of_need,
-)
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook, RecordClauses, is_item_key
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models import Opinion

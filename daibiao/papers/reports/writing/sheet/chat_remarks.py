@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from enum import Enum, auto
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.writing.outlines.sections import OUTLOOK
+from daibiao.papers.reports.drafts.sections import OUTLOOK
 from daibiao.text.documents.outline import classify_heading, is_heading
 
 MAX_SIGNATURE_CHARS = 30

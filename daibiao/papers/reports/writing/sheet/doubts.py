@@ -15,16 +15,16 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.name_finder import NameFinder, without_spaces
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.hidden_names import remember_answers
-from daibiao.papers.reports.facts.material import save_note
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.models import RecordNote, towns_of
-from daibiao.papers.reports.writing.sheet.cleared_news import (
+from daibiao.papers.reports.facts.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
     MaskingChoices,
     NewsPassage,
     release_news,
 )
+from daibiao.papers.reports.facts.material import save_note
+from daibiao.papers.reports.facts.privacy import ResidentNames
+from daibiao.papers.reports.models import RecordNote, towns_of
 
 CONTEXT_CHARS = 20
 MARK_LENGTH = 12

@@ -11,15 +11,15 @@ from django.db.models import QuerySet
 
 from daibiao.core.registers.town_texts import township_path
 from daibiao.lib.private_matters import is_private_matter
+from daibiao.papers.reports.facts.contents import contents
 from daibiao.papers.reports.facts.details import QuotingKind
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.matters import WORDINGS
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.stories.repeats import COPY, QUOTATION, RepeatFinder
 from daibiao.papers.reports.stories.story import COLUMNS, MATTERS
 from daibiao.papers.reports.writing.sheet.cases import is_visit, is_written_for_papers
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
-from daibiao.papers.reports.writing.sheet.matters import WORDINGS
 from daibiao.records.catalogue.personal_texts import texts_of_tables
 from daibiao.records.matters.models import Opinion, Suggestion
 

@@ -13,12 +13,13 @@ from daibiao.lib.chat_replies import clean_reply, without_markup
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.citation_marks import CITATION_MARK, HARMLESS_BRACKETS
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, chip
-from daibiao.papers.reports.drafts.sentences import split_sentences
+from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, split_sentences
+from daibiao.papers.reports.facts.fact_book import UNKNOWN_NUMBER
 from daibiao.papers.reports.writing.outlines.headings import kinds_below_parts
 from daibiao.papers.reports.writing.sheet.chat_remarks import LineVoice, split_off_asides, voices_of
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import UNKNOWN_NUMBER
 from daibiao.papers.reports.writing.sheet.request import FACTS_HEADING
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.documents.outline import classify_heading
@@ -26,24 +27,13 @@ from daibiao.text.documents.outline import classify_heading
 MAX_ANSWER_CHARS = 60_000  # with the model's reasoning
 MAX_PAPER_CHARS = 20_000
 MAX_SENTENCES = 1000
-MAX_SENTENCE_CHARS = 1000
 MAX_FACTS_OF_A_SENTENCE = 30
 MIN_MARKS_OF_AN_ANSWER = 5  # fewer may be a paper's own footnotes
-_NUMBER = r"(?:依据|材料|\^|citation: ?)?[A-Za-z]?\d{1,6}\^?"
-_NUMBERS = rf"(?:依据[：:])?{_NUMBER}(?:(?: ?[,，、;；~～—–-] ?| ){_NUMBER}){{0,60}}"
-_INSIDE = rf" ?(?:(?:依据[：:]?)?无(?:依据)?|{_NUMBERS}) ?"
-# Round brackets also number lists, so they count only at the end of a clause.
 _NOTE_NUMBER = lazy_re(r"\[\d{1,3}(?:[,-]\d{1,3})*]")
 # Two signs for private use stand in for its brackets while citations are taken out.
 _SHIELD, _UNSHIELD = str.maketrans("[]", "\ue000\ue001"), str.maketrans("\ue000\ue001", "[]")
-_MARK = lazy_re(
-    rf"[\[［【〔〖{{｛]{{1,2}}({_INSIDE})[\]］】〕〗}}｝]{{1,2}}(?!第?\d+号)"
-    rf"|(?<=[。！？”\]］)）])[（(]({_INSIDE})[)）](?! ?[^\s，。；（(\[［]{{0,40}}[；：])"
-    rf"|(?<=\S)[（(]({_INSIDE})[)）](?=[，。；！？（(]|$)"
-)
 _RANGE = lazy_re(r"(\d+)(?: ?[~—–-] ?[A-Za-z]?(\d+))?")
 _SPACE_AT_NUMBER = lazy_re(r"(?<=[^\x00-\xff])[ \xa0](?=\d)|(?<=[\d%])[ \xa0](?=[^\x00-\xff]|%)")
-_TOKEN_SIGNS = str.maketrans("【】", "［］")
 HEAD_KINDS = frozenset({"title", "subtitle", "addressee"})
 FOOT_KINDS = frozenset({"issuer", "issued_on", "postscript"})
 _STOPS = ("。", "！", "？", "”", "）", "!", "?")
@@ -130,25 +120,13 @@ def cited_facts(
 
 def bare_words(text: str) -> str:
     """Return a paragraph without markup, marks and spaces, to compare it with a returned copy."""
-    words = _MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
-    return "".join(words.translate(_TOKEN_SIGNS).split())
+    words = CITATION_MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
+    return "".join(words.translate(HARMLESS_BRACKETS).split())
 
 
 def cites_facts(text: str) -> bool:
     """Whether a text has enough citation marks (［12］) to be a raw reply of a chat model."""
-    return sum(bool(match[1]) for match in _MARK.finditer(text)) >= MIN_MARKS_OF_AN_ANSWER
-
-
-def without_citations(text: str, *, unless_in: str = "") -> str:
-    """Return the text without marks such as ［29］, but for those that `unless_in` has too."""
-    return _MARK.sub(lambda mark: "" if mark[1] and mark[0] not in unless_in else mark[0], text)
-
-
-def without_marks(words: str) -> str:
-    """Return a line without markup, citation marks, review marks and the editor's 【#】 syntax."""
-    bare = without_citations(without_markup(words))
-    bare = MARKS.sub("", bare)
-    return bare.translate(_TOKEN_SIGNS) if "#" in bare else bare
+    return sum(bool(match[1]) for match in CITATION_MARK.finditer(text)) >= MIN_MARKS_OF_AN_ANSWER
 
 
 def _lines(answer: str) -> list[list[_Sentence]]:
@@ -188,14 +166,14 @@ def _sentences(line: str, previous: _Sentence | None) -> list[_Sentence]:
     """Split a line into sentences, each with the fact numbers cited in it or right after it."""
     marks: list[tuple[int, str]] = []
     text, at = "", 0
-    for match in _MARK.finditer(line):
+    for match in CITATION_MARK.finditer(line):
         text = (text + line[at : match.start()]).rstrip()
         marks.append((len(text), match[1] or match[2] or match[3]))
         at = match.end() + len(line[match.end() :]) - len(line[match.end() :].lstrip())
     # 【…#…】 would come back from the editor as a chip or a picture.
     text += line[at:]
     if "#" in text or not MARKS.search(text):
-        text = text.translate(_TOKEN_SIGNS)
+        text = text.translate(HARMLESS_BRACKETS)
     sentences = [_Sentence(str(pieces[0])) for pieces in split_sentences([text])]
     for offset, inside in marks:
         if owner := _sentence_at(sentences, offset) or previous:

@@ -6,9 +6,9 @@ An item changes its key when it is recorded, and when its event moves to another
 from collections.abc import Sequence
 from dataclasses import replace
 
+from daibiao.papers.reports.facts.fact_book import NEWS, FactBook
 from daibiao.papers.reports.facts.store import NOTE, CitableRecord
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, FactBook
 
 
 def with_items_left_out(entries: Sequence[FactSheetEntry], book: FactBook) -> list[FactSheetEntry]:

@@ -17,7 +17,11 @@ from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
 from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, without_numbers
+from daibiao.papers.reports.facts.contents import contents
 from daibiao.papers.reports.facts.details import QuotingKind
+from daibiao.papers.reports.facts.fact_book import NEWS, WHOLE, FactBook, is_item_key
+from daibiao.papers.reports.facts.period_facts import recorded_values
 from daibiao.papers.reports.facts.store import STATED, CitableRecord, quoting_of
 from daibiao.papers.reports.stories.repeats import (
     COPY,
@@ -26,16 +30,12 @@ from daibiao.papers.reports.stories.repeats import (
     merge_spans,
 )
 from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, QuotedLines
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, without_numbers
-from daibiao.papers.reports.writing.sheet.contents import contents
 from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook, is_item_key
 from daibiao.papers.reports.writing.sheet.held_texts import (
     declared_titles,
     held_texts,
     visit_titles,
 )
-from daibiao.papers.reports.writing.sheet.period_facts import recorded_values
 from daibiao.text.prose.clauses import blanked
 from daibiao.text.prose.name_tagger.names import load_weights
 from daibiao.text.prose.quantities.amounts import find_amounts

@@ -4,15 +4,13 @@ It passes the same gate as a news item. It gets no number among the facts, so th
 values can never prove this year's.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from hashlib import sha256
 from typing import Any
 
-from daibiao.papers.reports.drafts.tree import load_document
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, MaskingChoices
+from daibiao.papers.reports.facts.earlier_texts import digest_of, earlier_texts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, MaskingChoices
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.prose.document import parse
@@ -59,7 +57,7 @@ def find_past_report(choice: Mapping[str, Any], scope: ReportScope) -> PastRepor
     """Return the chosen report; None if there is none, or it has been changed or deleted since."""
     if not choice:
         return None
-    for text, known_year in _earlier_texts(scope):
+    for text, known_year in earlier_texts(scope):
         if digest_of(text) == choice["digest"]:
             year = known_year or parse(text).reported_year()
             label = f"{year}年的报告" if year else "以前的报告"
@@ -81,20 +79,3 @@ def _outline(text: str) -> str:
     kinds = zip(lines, classify_lines(lines), strict=True)
     headings = [line.partition("。")[0] for line, kind in kinds if kind.startswith("heading")]
     return "\n".join(headings) or "不分小标题"
-
-
-def _earlier_texts(scope: ReportScope) -> Iterator[tuple[str, int | None]]:
-    town = scope.town
-    if town is None:
-        return
-    templates = Template.objects.filter(township=town)
-    if town.county_id:
-        templates |= Template.objects.filter(county=town.county_id)
-    yield from ((text, None) for text in templates.values_list("text", flat=True))
-    reports = Report.objects.filter(township=town, book="", year__lte=scope.year).order_by("-pk")
-    for tree, year in reports.values_list("document", "year").iterator():
-        yield load_document(tree).draft.text, year
-
-
-def digest_of(text: str) -> str:
-    return sha256(text.encode()).hexdigest()

@@ -8,8 +8,8 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.public_numbers import is_public
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.personal_numbers import PHONE_KINDS, NumberKind
+from daibiao.papers.reports.facts.cleared_news import NewsPassage
 from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.sheet.cleared_news import NewsPassage
 from daibiao.papers.reports.writing.sheet.outgoing import LEFT_OUT
 from daibiao.papers.reports.writing.sheet.private_clauses import leave_out_private
 from daibiao.papers.reports.writing.sheet.public_text import PublicText

@@ -12,12 +12,12 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.lib.name_finder import NameFinder, replace_spans
 from daibiao.office.entries.hidden_names import remember_answers
-from daibiao.papers.reports.facts.privacy import ResidentNames
-from daibiao.papers.reports.writing.sheet.cleared_news import (
+from daibiao.papers.reports.facts.cleared_news import (
     MAX_WORD_LENGTH,
     ClearedNews,
     NewsPassage,
 )
+from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.writing.sheet.doubts import DoubtfulWord, context_of
 from daibiao.text.prose.segmentation import SENTENCE
 

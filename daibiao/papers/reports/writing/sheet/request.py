@@ -17,14 +17,13 @@ from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described, names_size
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.papers.reports.writing.outlines.year_plan import DIRECTIONS, HIGHLIGHTS
 from daibiao.papers.reports.writing.sentences.catalogue import subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import slotted_sentences
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.past_report import PastReport
 
@@ -130,7 +129,7 @@ def usual_line(
     """
     size = _size(form, length, facts, more)
     wording = book.facts.scope.wording
-    clauses = [wording(f"{form.name}，{size}字左右，{contents().briefs[form.slug]}")]
+    clauses = [wording(f"{form.name}，{size}字左右，{form.brief}")]
     if form.slug in _READ_AT_A_SESSION:
         day = book.words(_SESSION_DAY)
         clauses += [book.speaker and f"报告人是{book.speaker}", day and f"{day}宣读"]

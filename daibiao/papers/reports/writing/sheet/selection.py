@@ -7,16 +7,16 @@ from itertools import chain, islice
 
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.contents import SheetSection, contents
+from daibiao.papers.reports.facts.counted_facts import can_be_read_aloud, with_parts
+from daibiao.papers.reports.facts.fact_book import NEWS, WHOLE, FactBook
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.period_facts import unrecorded_items
 from daibiao.papers.reports.facts.selection import day_of, rank_by_story
 from daibiao.papers.reports.facts.store import STATED, CitableRecord
 from daibiao.papers.reports.stories.key_words import key_words
 from daibiao.papers.reports.writing.outlines.described import is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
-from daibiao.papers.reports.writing.sheet.contents import SheetSection, contents
-from daibiao.papers.reports.writing.sheet.counted_facts import can_be_read_aloud, with_parts
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook
-from daibiao.papers.reports.writing.sheet.period_facts import unrecorded_items
 from daibiao.records.activities.models.activities import NamedKind
 from daibiao.records.matters.topics import propose_topic
 
@@ -62,7 +62,7 @@ def offers_for(
     Records that the `offline` draft cites are included. `with_others` adds the facts that the clerk
     may select by hand.
     """
-    sections = contents().sections_of(form)
+    sections = _sections_of(form)
     if form.scope == "event" and not book.facts.scope.register_slug:
         sections = [section for section in contents().sections if section.scope == "town"]
     book.load(code for section in sections for code in section.totals)
@@ -73,6 +73,13 @@ def offers_for(
     for offer in found:
         offers.setdefault(offer.fact.key, offer)
     return _within_room([*offers.values()])
+
+
+def _sections_of(form: PaperOutline) -> list[SheetSection]:
+    """Return the sections listed for this type of paper, or else those for its scope."""
+    sections, scope = contents().sections, "town" if form.scope == "county" else form.scope
+    named = [section for section in sections if form.slug in section.forms]
+    return named or [section for section in sections if section.scope == scope]
 
 
 def _within_room(offers: list[OfferedFact]) -> list[OfferedFact]:

@@ -18,6 +18,7 @@ from daibiao.papers.reports.drafts.draft import BODY, Paragraph
 from daibiao.papers.reports.drafts.sentences import fingerprint
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
@@ -25,7 +26,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.drafting import a_suggestion, an_inspection
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.supervision.models import Inspection
 from daibiao.text.documents.docx import write
 from tests.support.builders import OPERATOR, a_township, an_account, some_opinions

@@ -12,6 +12,8 @@ from daibiao.lib.periods import Period
 from daibiao.news.models import NewsItem
 from daibiao.papers.reports.check_results import ProblemLevel
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.cleared_news import MaskingChoices, release_news
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
@@ -23,8 +25,6 @@ from daibiao.papers.reports.writing.sentences.paragraphs import (
     rewrite_paragraph,
     write_paragraph,
 )
-from daibiao.papers.reports.writing.sheet.cleared_news import MaskingChoices, release_news
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.papers.reports.writing.sheet.selection import offers_for
 from daibiao.records.activities.models import Bulletin

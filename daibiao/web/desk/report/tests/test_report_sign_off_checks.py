@@ -21,6 +21,7 @@ from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
 from daibiao.papers.reports.export.masking import mask_draft
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.todo_list import TodoKind
@@ -37,7 +38,6 @@ from daibiao.papers.reports.tests.drafting import (
     ticks,
 )
 from daibiao.papers.reports.tests.word_files import edited_in_word
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Letter, Suggestion

@@ -21,6 +21,7 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.evidence import Scope as VolumeScope
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote
@@ -29,7 +30,6 @@ from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests import drafting
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.records.catalogue.follow_ups import ledger_of
 from daibiao.records.congress.models import PresidiumMeeting
 from daibiao.records.events.models import Event, EventKind

@@ -1,4 +1,4 @@
-"""Say what can be done with a borrowed sentence: delete it, or put the town's own in its place."""
+"""Offer fixes for a sentence copied from another paper: delete it, or use the town's records."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -14,13 +14,14 @@ from daibiao.papers.reports.checking.paper_layout import PaperLayout
 from daibiao.papers.reports.drafts.draft import MARKS, CutsAChip, Draft, Piece, chip
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
+from daibiao.papers.reports.drafts.sections import fault_paragraphs
 from daibiao.papers.reports.drafts.sentences import DraftSentence, chips_of, plain_text
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.writing.outlines.item_subjects import OPENING, figures_of
 from daibiao.papers.reports.writing.outlines.items import without_item_paragraph
-from daibiao.papers.reports.writing.outlines.sections import SHORTCOMINGS, fault_paragraphs
+from daibiao.papers.reports.writing.outlines.placement import SHORTCOMINGS
 from daibiao.papers.reports.writing.outlines.standing import is_frame
 from daibiao.papers.reports.writing.sentences.catalogue import offered_subjects
 from daibiao.papers.reports.writing.sentences.paragraphs import new_recipe

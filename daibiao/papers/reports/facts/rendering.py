@@ -1,15 +1,10 @@
-"""Parse a sentence pattern and fill it with facts; each name, date and number is a chip.
-
-`{…}` is a placeholder. `[a|b]` is the first alternative whose placeholders are all known, or else
-nothing; `<a|b>` is the same, but one of them is required. Groups nest.
-"""
+"""Fill a sentence pattern from the records; each name, date and number stays linked to them."""
 
 import operator
 import re
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from functools import cache
 from typing import Any, ClassVar
 
 from daibiao.figures.codes import filter_columns, filtered_code, require_figure
@@ -25,16 +20,12 @@ from daibiao.papers.reports.drafts.sentences import Pieces, plain_text
 from daibiao.papers.reports.facts.citations import COUNT, Citation
 from daibiao.papers.reports.facts.details import MYRIAD
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.patterns import Node, PatternField, PatternGroup, parse
 from daibiao.papers.reports.facts.selection import most_varied
 from daibiao.papers.reports.facts.store import NOTE, STATED, CitableRecord, ReportFacts
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.sentences.time_words import scope_words
 from daibiao.records.catalogue import BY_SLUG
-
-_TOKEN = lazy_re(r"\{[^{}]*\}|[^{}\[\]<>|]+|.")
-_SCOPE_WORDS = "scope words"
-_CLOSERS = {"[": "]", "<": ">"}
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
 LISTED_ITEMS = {
@@ -53,58 +44,6 @@ _DOUBLED_STOPS = lazy_re("[，、；：。]{2,}")
 _TITLE_MARKS = str.maketrans("", "", "《》")
 _STOPS_BY_WEIGHT = "、，；：。"
 MIN_TELLING_GROWTH = 10  # per cent
-
-
-# Parse a sentence pattern. The placeholders are listed in docs/howto/add-a-report.md.
-
-
-@dataclass(frozen=True)
-class PatternField:
-    name: str
-
-
-@dataclass(frozen=True)
-class PatternGroup:
-    alternatives: tuple[tuple[str | PatternField | PatternGroup, ...], ...]
-    is_optional: bool
-
-
-Node = str | PatternField | PatternGroup
-
-
-@cache
-def parse(pattern: str) -> PatternGroup:
-    """Return the pattern as one required group. Raises ValueError for unbalanced brackets."""
-    try:
-        return _parse_group(iter([*_TOKEN.findall(pattern), ""]), closer="")
-    except ValueError as error:
-        raise ValueError(f"unbalanced brackets in {pattern!r}") from error
-
-
-def _parse_group(tokens: Iterator[str], closer: str) -> PatternGroup:
-    alternatives: list[list[Node]] = [[]]
-    while (token := next(tokens)) != closer:
-        if token in {"", "]", ">", "{", "}"}:
-            raise ValueError(token)
-        if token == "|":  # noqa: S105 - a token of the syntax
-            alternatives.append([])
-        elif token in _CLOSERS:
-            alternatives[-1].append(_parse_group(tokens, _CLOSERS[token]))
-        else:
-            alternatives[-1].append(PatternField(token[1:-1]) if token[0] == "{" else token)
-    return PatternGroup(tuple(map(tuple, alternatives)), is_optional=closer == "]")
-
-
-def placeholders(node: Node) -> Iterator[str]:
-    if isinstance(node, PatternField):
-        yield node.name
-    elif isinstance(node, PatternGroup):
-        for alternative in node.alternatives:
-            for child in alternative:
-                yield from placeholders(child)
-
-
-# Fill one pattern with facts. Every name, date and number becomes a chip.
 
 
 @dataclass
@@ -186,9 +125,7 @@ class PatternRenderer:
         return [] if (self.placeholder(name) is None) == (sign == "!") else None
 
     def _word(self, name: str) -> Filled:
-        if _SCOPE_WORDS not in self.facts.derived:
-            self.facts.derived[_SCOPE_WORDS] = scope_words(self.facts.scope)
-        word = self.facts.derived[_SCOPE_WORDS][name]
+        word = self.facts.scope_words[name]
         return [word] if word else None
 
     def _highlights(self) -> Filled:

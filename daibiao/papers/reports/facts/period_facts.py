@@ -9,8 +9,11 @@ from daibiao.core.registers.former_values import changed_since
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import of_subject, without_subject
 from daibiao.papers.reports.check_results import OTHER_WORDS, Fact
+from daibiao.papers.reports.facts.contents import contents
 from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.fact_book import NEWS, SETTING, FactBook
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.matters import WORDINGS, day_words
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.store import (
     NOTE,
@@ -18,12 +21,9 @@ from daibiao.papers.reports.facts.store import (
     CitableRecord,
     ReportFacts,
 )
+from daibiao.papers.reports.facts.worded_records import worded_records
 from daibiao.papers.reports.models import UNSORTED_NEWS
 from daibiao.papers.reports.values import format_number
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, SETTING, FactBook
-from daibiao.papers.reports.writing.sheet.matters import WORDINGS, day_words
-from daibiao.papers.reports.writing.sheet.worded_records import worded_records
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.text.prose.segmentation import SENTENCE
 

@@ -17,8 +17,22 @@ from daibiao.papers.reports.check_results import NEWS_LABEL, Fact
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text
 from daibiao.papers.reports.facts.citations import COUNT, Citation
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, UntaggedNews
+from daibiao.papers.reports.facts.contents import contents
+from daibiao.papers.reports.facts.counted_facts import (
+    count_fact,
+    figure_fact,
+    remainder_fact,
+)
 from daibiao.papers.reports.facts.details import RESULT
 from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.facts.matters import (
+    WORDINGS,
+    MatterWording,
+    day_words,
+    with_follow_ups,
+)
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.store import (
     NOTE,
@@ -33,21 +47,6 @@ from daibiao.papers.reports.stories.hints import may_expose_someone
 from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS
 from daibiao.papers.reports.stories.story import WHOLE as WHOLE_SENTENCE
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.writing.sentences.catalogue import subjects
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, UntaggedNews
-from daibiao.papers.reports.writing.sheet.contents import contents
-from daibiao.papers.reports.writing.sheet.counted_facts import (
-    count_fact,
-    figure_fact,
-    remainder_fact,
-)
-from daibiao.papers.reports.writing.sheet.matters import (
-    WORDINGS,
-    MatterWording,
-    day_words,
-    with_follow_ups,
-)
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 SETTING = "paper.setting"
@@ -235,9 +234,9 @@ class FactBook:
         code = record.row.code
         if figure := figure_of(code):
             return figure_fact(figure, self.facts)
-        subject = subjects().get(code.removeprefix("event."))
+        subject = contents().subjects.get(code.removeprefix("event."))
         question = code.rpartition(".")[2] if code.startswith("deputy.") else code
-        label = subject.name if subject else self.words(contents().answers.get(question, ""))
+        label = subject or self.words(contents().answers.get(question, ""))
         value = self.facts.words(record, "value")
         if not (label and value):
             return None

@@ -13,13 +13,13 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.contents import NUMBER, contents
 from daibiao.papers.reports.facts.details import MYRIAD
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import UNSORTED_NEWS
 from daibiao.papers.reports.values import format_number, format_value
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 
 MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
 

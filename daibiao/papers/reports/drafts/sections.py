@@ -1,13 +1,11 @@
-"""Find where a report that people wrote turns to its shortcomings and coming tasks."""
+"""Find the paragraphs of a report that state its shortcomings and its coming tasks."""
 
 import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, Draft, Paragraph
-from daibiao.papers.reports.writing.sentences.catalogue import subjects
 
-SHORTCOMINGS = "shortcomings"
 MAX_HEADING = 30
 OUTLOOK = lazy_re(
     "下一步|明年|来年|今后|下半年|新的一年|打算|主要任务|年的?工作(?:安排|计划|思路|要点|建议)"
@@ -63,18 +61,3 @@ def _admits_faults(paragraph: Paragraph) -> bool:
     opening = re.split("[。：]", paragraph.text)[0]
     is_about_us = re.search("我们|人大工作|成绩|^工作中|^存在", opening) and "针对" not in opening
     return bool(is_about_us and _ADMITS.search(opening))
-
-
-def place_for(draft: Draft, subject: str) -> int:
-    """Return where a new paragraph on a subject goes: work before the outlook, tasks at the end."""
-    first_heading = next((n for n, p in enumerate(draft.paragraphs) if p.level), 0)
-    if subject == "election" and any(map(is_prose, draft.paragraphs[:first_heading])):
-        return min(first_heading, outlook_start(draft))  # no heading of another year is about it
-    prose = [
-        n for n, p in enumerate(draft.paragraphs) if is_prose(p) or p.level or p.kind == "title"
-    ]
-    end = max(prose, default=-1) + 1
-    if end and re.match("各位代表|以上", draft.paragraphs[end - 1].text):
-        end -= 1
-    is_task = subjects()[subject].proposal and subject != SHORTCOMINGS
-    return end if is_task else min(end, outlook_start(draft))

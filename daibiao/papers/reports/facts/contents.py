@@ -7,7 +7,6 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.papers.reports.models import StoryPart
-from daibiao.papers.reports.writing.outlines.form import PaperOutline
 from daibiao.records.activities.models.activities import NamedKind
 
 NUMBER = "#"
@@ -49,7 +48,7 @@ class SheetContents(BaseModel):
     answers: dict[str, str]
     wholes: dict[str, str]
     other_names: dict[str, tuple[str, ...]]
-    briefs: dict[str, str]
+    subjects: dict[str, str]
     parts: dict[str, TotalParts]
     remainders: dict[str, tuple[str, ...]]
 
@@ -61,12 +60,6 @@ class SheetContents(BaseModel):
         """Return a total's code and those of all parts listed with it on a fact sheet."""
         parts = self.parts.get(code)
         return {code}.union(*map(self.told_with, (*parts.main, *parts.small) if parts else ()))
-
-    def sections_of(self, form: PaperOutline) -> list[SheetSection]:
-        """Return the sections listed for this type of paper, or else those for its scope."""
-        scope = "town" if form.scope == "county" else form.scope
-        named = [section for section in self.sections if form.slug in section.forms]
-        return named or [section for section in self.sections if section.scope == scope]
 
 
 @cache

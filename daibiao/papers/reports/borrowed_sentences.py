@@ -1,0 +1,65 @@
+"""List a stored report's sentences that seem copied from another paper, and apply their fixes."""
+
+from dataclasses import dataclass
+from itertools import groupby
+
+from daibiao.core.audit.reading import snapshot
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.drafts.findings import DraftFinding
+from daibiao.papers.reports.drafts.review import DraftReview
+from daibiao.papers.reports.editing.from_records.borrowed_alternatives import (
+    SentenceAlternative,
+    alternatives_for,
+)
+from daibiao.papers.reports.editing.storage import write_keeping_links
+from daibiao.papers.reports.facts.recent import recent_facts
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_table import RowGone
+from daibiao.papers.reports.models import Report
+from daibiao.papers.reports.queries import borrowed_in
+
+
+@dataclass(frozen=True)
+class BorrowedRow:
+    """A sentence at `start` with open findings on words from another paper, and its fixes."""
+
+    start: int
+    remarks: tuple[DraftFinding, ...]
+    alternatives: tuple[SentenceAlternative, ...]
+    is_out_of_date: bool
+
+    @property
+    def identities(self) -> str:
+        return " ".join(remark.identity for remark in self.remarks)
+
+
+def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
+    if not review.borrowed:
+        return []
+    facts = recent_facts(ReportScope.of_report(report))
+    remarks = {remark.finding: remark for remark in review.borrowed}
+    undecided = (one for one in borrowed_in(report, facts) if one.finding in remarks)
+    rows = []
+    for sentence, group in groupby(undecided, key=lambda one: one.sentence):
+        found = [*group]
+        row = BorrowedRow(
+            sentence.start,
+            tuple(remarks[one.finding] for one in found),
+            tuple(alternatives_for(found, review.draft, facts)),
+            any(one.is_out_of_date for one in found),
+        )
+        rows.append(row)
+    return rows
+
+
+def take_alternative(*, report: Report, choice: str, by: Author) -> None:
+    """Apply fix `choice` to a copied sentence. Raises RowGone, NotAllowed, DraftConflict."""
+    report.must_be_written_by(by)
+    with snapshot():
+        rows = borrowed_rows(report, table_of(report).review)
+    offered = (one for row in rows for one in row.alternatives)
+    if (chosen := next((one for one in offered if one.key == choice), None)) is None:
+        raise RowGone
+    did = "删去沿用的话" if chosen.is_deletion else "把沿用的话换成自己的"
+    write_keeping_links(report, report.version, chosen.draft, by, did)

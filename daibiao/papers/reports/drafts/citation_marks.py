@@ -1,0 +1,31 @@
+"""Find and remove the marks, such as ［12］, by which a chat model's text cites numbered facts."""
+
+from daibiao.lib.chat_replies import without_markup
+from daibiao.lib.lazy_regex import lazy_re
+from daibiao.papers.reports.drafts.draft import MARKS
+
+_NUMBER = r"(?:依据|材料|\^|citation: ?)?[A-Za-z]?\d{1,6}\^?"
+_NUMBERS = rf"(?:依据[：:])?{_NUMBER}(?:(?: ?[,，、;；~～—–-] ?| ){_NUMBER}){{0,60}}"
+_INSIDE = rf" ?(?:(?:依据[：:]?)?无(?:依据)?|{_NUMBERS}) ?"
+# Round brackets also number lists, so they count only at the end of a clause.
+CITATION_MARK = lazy_re(
+    rf"[\[［【〔〖{{｛]{{1,2}}({_INSIDE})[\]］】〕〗}}｝]{{1,2}}(?!第?\d+号)"
+    rf"|(?<=[。！？”\]］)）])[（(]({_INSIDE})[)）](?! ?[^\s，。；（(\[［]{{0,40}}[；：])"
+    rf"|(?<=\S)[（(]({_INSIDE})[)）](?=[，。；！？（(]|$)"
+)
+# The editor would read 【…#…】 as a linked value or a picture.
+HARMLESS_BRACKETS = str.maketrans("【】", "［］")
+
+
+def without_citations(text: str, *, unless_in: str = "") -> str:
+    """Return the text without marks such as ［29］, but for those that `unless_in` has too."""
+    return CITATION_MARK.sub(
+        lambda mark: "" if mark[1] and mark[0] not in unless_in else mark[0], text
+    )
+
+
+def without_marks(words: str) -> str:
+    """Return a line without markup, citation marks, review marks and the editor's 【#】 syntax."""
+    bare = without_citations(without_markup(words))
+    bare = MARKS.sub("", bare)
+    return bare.translate(HARMLESS_BRACKETS) if "#" in bare else bare

@@ -1,0 +1,55 @@
+"""Store the clerk's answers on copied text: keep these words, or say who wrote the template."""
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from django.db import transaction
+
+from daibiao.core.registers.author import Author
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
+from daibiao.papers.reports.drafts.fixes import remove_marks
+from daibiao.papers.reports.editing.settling import dismiss
+from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
+from daibiao.papers.reports.export.templates import set_template_borrowed
+from daibiao.papers.reports.facts.earlier_texts import digest_of
+from daibiao.papers.reports.filling.stored_table import table_of
+from daibiao.papers.reports.filling.value_table import RowGone
+from daibiao.papers.reports.models import Report, Template
+
+KEPT = "已看过，是本单位这段时间的事"
+
+
+def keep_words(*, report: Report, identities: Collection[str], by: Author) -> None:
+    """Dismiss these findings on copied words, and remove their sentences' "last year's" marks.
+
+    Raises RowGone, NotAllowed, DraftConflict.
+    """
+    report.must_be_written_by(by)
+    review = table_of(report).review
+    kept = [remark for remark in review.borrowed if remark.identity in identities]
+    if not kept:
+        raise RowGone
+    draft = review.draft
+    for remark in reversed(review.heeded):
+        marked = remark.finding
+        if remark.unmarked and any(marked.start <= one.finding.start < marked.end for one in kept):
+            draft = remove_marks(draft, marked) or draft
+    with transaction.atomic():
+        if draft != review.draft:
+            write_keeping_links(report, report.version, draft, by, "保留沿用的话")
+        for remark in kept:
+            dismiss(report, remark, KEPT, by)
+
+
+@transaction.atomic
+def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
+    """Store on a report and its template whether another office wrote that. Raises NotAllowed."""
+    source = PaperSource.load(report.source)
+    templates = Template.with_deleted.filter(township=report.township_id or 0)
+    template = next((one for one in templates if digest_of(one.text) == source.template), None)
+    if template is None or source.is_borrowed == is_borrowed:
+        return
+    set_template_borrowed(template=template, is_borrowed=is_borrowed, by=by)
+    numbers = PaperSource.of_text(template.text, is_borrowed=is_borrowed).numbers
+    said = replace(source, is_borrowed=is_borrowed, numbers=numbers)
+    store_fields(report, by, "说明了是谁的稿子", source=said.dump())
