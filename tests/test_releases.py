@@ -45,6 +45,7 @@ from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.ops.unplaced_links import read_links
 from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
     Edition,
@@ -56,7 +57,6 @@ from daibiao.papers.reports.models import (
 )
 from daibiao.papers.reports.queries import document_of, draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
-from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.congress.models import Candidate

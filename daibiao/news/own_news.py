@@ -10,11 +10,15 @@ from daibiao.lib.refusal import Refused
 from daibiao.news.days import VAGUE
 from daibiao.news.source import split_source
 from daibiao.office.entries.register_row import RegisterRow
-from daibiao.papers.reports.facts.cleared_news import ClearedNews, tells_of_need
+from daibiao.papers.reports.facts.cleared_news import ClearedNews
 from daibiao.papers.reports.facts.material import note_of, refuse_private_words, save_note
 from daibiao.papers.reports.facts.phrases import accomplished, sentences
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.stories.hints import may_expose_someone, possible_residents
+from daibiao.papers.reports.stories.hints import (
+    may_expose_someone,
+    possible_residents,
+    tells_of_need,
+)
 from daibiao.records.events.models import Event, NewsGenre
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 

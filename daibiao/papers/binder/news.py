@@ -15,11 +15,11 @@ from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.editing.from_records.first_draft import news_body
 from daibiao.papers.reports.facts.cleared_news import OMISSION, ClearedNews
 from daibiao.papers.reports.facts.material import note_of
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.confidential import edition_for_others
-from daibiao.papers.reports.stories.story import story_of
 from daibiao.records.catalogue import BY_SLUG, EVENT_REGISTERS
 from daibiao.records.catalogue.reader import mask_for_outside
 from daibiao.records.events.models import Event

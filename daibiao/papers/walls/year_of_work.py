@@ -13,9 +13,9 @@ from daibiao.core.places.queries import period_of
 from daibiao.figures.codes import AND, of_subject, require_figure
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.stories.sources import result_in_remark, result_of_work
-from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.totals.counting import totals_of
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
 from daibiao.records.catalogue import BY_SLUG

@@ -1,5 +1,11 @@
-"""Read records as facts that a paper may quote, each linked to its source row.
+"""Read the records for a paper: as values that it may quote, and as facts that prove its text.
 
-`kinds.py` lists the sets of records to mention and what may be quoted of them. `store.py` reads
-them for one paper; `selection.py` chooses among them; `citations.py` is the link back.
+`wording/` declares, for each register, which records a paper may cite and how they are worded;
+`kinds.py` collects the declarations. `store.py` loads the records for one paper, `selection.py`
+chooses examples, and `citations.py` links quoted words back to their row. `rendering.py` fills a
+sentence pattern (`patterns.py`) from the records.
+
+`fact_book.py` gives one fact by its key, with `record_lines.py` for a record and `counted_facts.py`
+for a total. `period_facts.py` lists all facts of a period. `contents.toml` words the totals.
+`cleared_news.py` masks a news item, and `returned_masks.py` finds a mask that was copied back.
 """

@@ -5,7 +5,10 @@ from dataclasses import dataclass
 
 from daibiao.papers.reports.drafts.draft import RECORD_PREFIX
 
-COUNT = "count"
+# These stand in the place of a detail's name.
+COUNT = "count"  # the number of records of a kind
+WHOLE = "whole"  # a record's line
+NEWS = "news"  # that line with the record's news item
 _CODE = re.compile(rf"{re.escape(RECORD_PREFIX)}([a-z_]+)\.([a-z_]+)(?:@id=(-?[0-9]{{1,15}}))?")
 
 

@@ -1,8 +1,8 @@
-"""Give the one text of a news item that may leave the office, on a fact sheet or in the volume.
+"""Mask the names and omit the private sentences of a news item, before it leaves the office.
 
-The program proposes which names to mask and which sentences to strike. Only the roster, the town's
-places and the clerk's answers unmask a word: a post beside it only preselects the answer
-(`doubts.py`). Nothing unmasks the residents of the records, or personal numbers.
+The program proposes what to mask and omit. Only the roster, the town's places and the clerk's
+answers unmask a word: a post beside it only preselects the answer (`writing/sheet/doubts.py`).
+Nothing unmasks the residents whom the records name, or personal numbers.
 """
 
 from collections import defaultdict
@@ -23,7 +23,7 @@ from daibiao.office.entries.hidden_names import remember_answers
 from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.stories.hints import introduced_names, tagged_names
+from daibiao.papers.reports.stories.hints import introduced_names, tagged_names, tells_of_need
 from daibiao.papers.reports.stories.name_signs import (
     is_official,
     is_signature,
@@ -41,10 +41,6 @@ MAYBE_A_RESIDENT = "可能是群众的姓名"
 MIN_SAME_SENTENCE_RATIO = 85  # a struck sentence stays struck when a typo in it is mended
 MAX_WORD_LENGTH = 20  # a longer one is a phrase of one item, and no answer for the town
 _OMISSIONS = lazy_re(rf"{OMISSION}(?:\s*{OMISSION})+")
-_IN_NEED = lazy_re(
-    "慰问|看望|困难(?:群众|家庭|户|学生|党员)|贫困|脱贫户|监测户|[低五无]保户?|特困|弱势|残疾"
-    "|孤[儿寡]|留守|困境|困难儿童"
-)
 _VISIT = lazy_re("慰问|看望")
 _HARDSHIP = lazy_re(
     "其家|全家|病|负债|去世|残疾|孤儿|家境|拮据|微薄|度日|相依为命|独自|卧床|丧偶|丧失劳动"
@@ -328,11 +324,6 @@ def correct_news(*, note: RecordNote, news: ClearedNews, by: Author) -> None:
     with transaction.atomic():
         remember_answers(town=note.township, answers=answers, by=by)
         release_news(note=note, corrections=news.corrections, by=by)
-
-
-def tells_of_need(text: str) -> bool:
-    """Whether the text mentions people in need, or a visit to them."""
-    return _IN_NEED.search(text) is not None
 
 
 def _sentences(news: str) -> Iterator[tuple[int, str]]:

@@ -1,11 +1,12 @@
-"""Load `contents.toml`: the sections of a fact sheet and the wording of its lines."""
+"""Load `contents.toml`: the sections of a fact sheet, and the words for its totals and answers."""
 
 import tomllib
 from functools import cache, cached_property
 from pathlib import Path
 
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel, ConfigDict, field_validator
 
+from daibiao.papers.reports.facts.kinds import KINDS, WORDED_KINDS, widest_kind
 from daibiao.papers.reports.models import StoryPart
 from daibiao.records.activities.models.activities import NamedKind
 
@@ -30,6 +31,14 @@ class SheetSection(BaseModel):
     totals: dict[str, str] = {}
     records: dict[str, int] = {}
 
+    @field_validator("records")
+    @classmethod
+    def _have_lines(cls, records: dict[str, int]) -> dict[str, int]:
+        for name in records:
+            if name not in KINDS or widest_kind(name) not in WORDED_KINDS:
+                raise ValueError(f"{name} is no kind with a line in facts/wording/")
+        return records
+
 
 class TotalParts(BaseModel):
     """The codes of a total's parts: `main` ones, and `small` ones that are grouped as 其余."""
@@ -41,10 +50,11 @@ class TotalParts(BaseModel):
 
 
 class SheetContents(BaseModel):
+    """The tables of `contents.toml`, whose comments explain them."""
+
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     sections: tuple[SheetSection, ...]
-    lines: dict[str, tuple[str, ...]]
     answers: dict[str, str]
     wholes: dict[str, str]
     other_names: dict[str, tuple[str, ...]]
@@ -54,7 +64,7 @@ class SheetContents(BaseModel):
 
     @cached_property
     def totals(self) -> dict[str, str]:
-        return {code: words for one in self.sections for code, words in one.totals.items()}
+        return {code: words for section in self.sections for code, words in section.totals.items()}
 
     def told_with(self, code: str) -> set[str]:
         """Return a total's code and those of all parts listed with it on a fact sheet."""

@@ -1,4 +1,4 @@
-"""Make the facts that count records: figures, counts of a kind, and what remains of a whole."""
+"""Word a total as a fact: a figure, the number of records of a kind, or a total less its parts."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""The quotable details of a record: a column, and how its value is written in a sentence."""
+"""Build the details that a paper may quote of a record: a column, and how to write its value."""
 
 import re
 from collections.abc import Callable
@@ -8,9 +8,10 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import Any
 
+from daibiao.figures.codes import require_figure
 from daibiao.figures.rounding import scale_amount
-from daibiao.lib.date_ranges import is_year_only
-from daibiao.lib.date_text import format_day
+from daibiao.lib.date_ranges import day_as_known, is_year_only
+from daibiao.lib.date_text import format_day, format_month_day
 from daibiao.lib.news_layout import widen_stops
 from daibiao.papers.reports.facts import phrases
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -27,16 +28,13 @@ MAX_ATTENDEES = 6
 RESULT = "result"  # the name of the detail that `remarked_result` gives
 
 
-class QuotingKind(Enum):
-    """The privacy class of a record's detail, which decides how it is sent to a chat model.
-
-    See `sheet/outgoing.py`.
-    """
+class DetailPrivacy(Enum):
+    """Whether a record's detail may go to a chat model unasked; `writing/sheet/` enforces it."""
 
     VALUE = auto()  # a number, a day, a choice, or the name of a deputy or an official
-    TITLE = auto()  # names a public thing; it goes with possible names masked
-    TOPIC = auto()  # a title that may be about one person; it goes as a case does
-    CASE = auto()  # running text; it goes only when the clerk has chosen it
+    PUBLIC_TITLE = auto()  # names a public thing; it goes with possible names masked
+    PERSONAL_TITLE = auto()  # a title that may be about one person; it goes as free text does
+    FREE_TEXT = auto()  # running text; it goes only when the clerk has chosen it
 
 
 @dataclass(frozen=True)
@@ -48,7 +46,7 @@ class RecordDetail:
     record's `Story` (problem, action, result) instead, and quotes that part. What `is_prose` is
     free text rather than a value, and is never refreshed inside a sentence that a person edited.
     The detail is omitted if the `Story` part `unless_in` already contains it. It is withheld from
-    chat models unless `quoting` says otherwise.
+    chat models unless `privacy` says otherwise.
     """
 
     path: str
@@ -57,7 +55,7 @@ class RecordDetail:
     part: str = ""
     is_prose: bool = False
     unless_in: str = ""
-    quoting: QuotingKind = QuotingKind.CASE
+    privacy: DetailPrivacy = DetailPrivacy.FREE_TEXT
 
     @property
     def is_name(self) -> bool:
@@ -74,20 +72,21 @@ def value_at(row: Any, path: str) -> Any:
 
 def value(path: str, write: Callable[[Any, ReportScope], str]) -> RecordDetail:
     """Return a detail that the program computes and that holds no free text."""
-    return RecordDetail(path, write, quoting=QuotingKind.VALUE)
+    return RecordDetail(path, write, privacy=DetailPrivacy.VALUE)
 
 
 def title(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
     """Return a detail that names a public thing: an event, project, suggestion, place or unit."""
-    return replace(text(path, phrase), quoting=QuotingKind.TITLE)
+    return replace(text(path, phrase), privacy=DetailPrivacy.PUBLIC_TITLE)
 
 
-def topic(detail: RecordDetail) -> RecordDetail:
+def personal(detail: RecordDetail) -> RecordDetail:
     """Return the detail classed as a title that may be about one person, like a suggestion's."""
-    return replace(detail, quoting=QuotingKind.TOPIC)
+    return replace(detail, privacy=DetailPrivacy.PERSONAL_TITLE)
 
 
 def text(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
+    """Return a detail with a column's text, cut by `phrase` and held back from a model."""
     return RecordDetail(path, lambda row, _: phrase(str(value_at(row, path) or "")))
 
 
@@ -101,7 +100,7 @@ def event_title(*, is_from_news: bool) -> RecordDetail:
         event = row.event
         return phrases.own_title(event.title) if event.is_from_news == is_from_news else ""
 
-    return RecordDetail("event__title", write, quoting=QuotingKind.TITLE)
+    return RecordDetail("event__title", write, privacy=DetailPrivacy.PUBLIC_TITLE)
 
 
 def story(part: str, phrase: Callable[[str], str] = phrases.clauses) -> RecordDetail:
@@ -129,11 +128,12 @@ def story_quotation() -> RecordDetail:
 
 
 def prose(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
+    """Return a detail with somebody's own wording, which a refresh must not overwrite."""
     return replace(text(path, phrase), is_prose=True)
 
 
 def remarked_result(path: str) -> RecordDetail:
-    """What a remark says came of the work. A county's paper quotes no town's remarks."""
+    """Return a detail with the result that a remark states; "" in a county's paper."""
 
     def write(row: Any, scope: ReportScope) -> str:
         return widen_stops(result_of_work(value_at(row, path))) if scope.town else ""
@@ -142,12 +142,12 @@ def remarked_result(path: str) -> RecordDetail:
 
 
 def place_beside_title() -> RecordDetail:
-    """An event's place, unless its title names it."""
+    """Return a detail with an event's place; "" if its title names the place."""
 
     def write(row: Any, _: ReportScope) -> str:
         return "" if row.event.place in row.event.title else phrases.short(row.event.place)
 
-    return RecordDetail("event__place", write, quoting=QuotingKind.TITLE)
+    return RecordDetail("event__place", write, privacy=DetailPrivacy.PUBLIC_TITLE)
 
 
 def person(path: str) -> RecordDetail:
@@ -182,7 +182,7 @@ def budget_total(stage: str) -> RecordDetail:
 
     def write(line: Any, _: ReportScope) -> str:
         budget = budget_of(line.township_id, line.year)
-        is_reached = any(getattr(one, stage) for one in budget.lines if one.side == line.side)
+        is_reached = any(getattr(other, stage) for other in budget.lines if other.side == line.side)
         return _yuan(budget.total(line.side, stage)) if is_reached else ""
 
     return value("", write)
@@ -202,11 +202,22 @@ def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
 
     This gives the record's state on the cut-off day.
     """
+    for code in words:
+        require_figure(code)
 
     def write(row: Any, scope: ReportScope) -> str:
         return next((word for code, word in words.items() if scope.counts(code, row.pk)), "")
 
     return value(path, write)
+
+
+def day_words(day: date | None, scope: ReportScope, *, month_only: bool = False) -> str:
+    """Return a day as far as it is known, with its year if ambiguous; "" after the cut-off day."""
+    if day is None or day > scope.cut_off or is_year_only(day):
+        return ""
+    known = day_as_known(day, month_only=month_only) or day
+    has_year = scope.is_several_years or day.year != scope.year
+    return format_day(known) if has_year else format_month_day(known)
 
 
 def month(path: str) -> RecordDetail:
@@ -242,7 +253,7 @@ def project_name() -> RecordDetail:
         is_replaced = row.replaced_on and row.replaced_on <= scope.speech_day
         return phrases.short(row.replacement if is_replaced else row.name)
 
-    return RecordDetail("name", write, quoting=QuotingKind.TITLE)
+    return RecordDetail("name", write, privacy=DetailPrivacy.PUBLIC_TITLE)
 
 
 def year_of_term(path: str) -> RecordDetail:
@@ -299,7 +310,10 @@ def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False)
         return "、".join(shown) + ("等" if is_cut else "")
 
     return RecordDetail(
-        path, write, is_person, quoting=QuotingKind.VALUE if is_person else QuotingKind.TITLE
+        path,
+        write,
+        is_person,
+        privacy=DetailPrivacy.VALUE if is_person else DetailPrivacy.PUBLIC_TITLE,
     )
 
 
@@ -310,7 +324,7 @@ def activity_way(row: Any, _: ReportScope) -> str:
 
 
 def resolution_forms(session: Any, _: ReportScope) -> str:
-    """决议, 决定 or 决议和决定, as the titles of the session's resolutions say."""
+    """Return 决议, 决定 or 决议和决定, according to the titles of the session's resolutions."""
     titles = "".join(resolution.title for resolution in session.resolutions.all())
     return "和".join(form for form in ("决议", "决定") if form in titles)
 

@@ -1,7 +1,8 @@
-"""Give the fact of a key as the records are now, without the names of residents.
+"""Look up a fact by its key: one line of text on a total, a record, a news item or an answer.
 
 A key is the code of a figure, of a count of records, or of any detail of one record. All details
-of a record give one fact, so a sentence that had a chip rests on that chip's whole record.
+of a record give the same fact, its line. A fact shows the records as they are now, without the
+names of residents.
 """
 
 from collections.abc import Callable, Iterable
@@ -16,7 +17,7 @@ from daibiao.lib.file_name_dates import date_in_name
 from daibiao.papers.reports.check_results import NEWS_LABEL, Fact
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text
-from daibiao.papers.reports.facts.citations import COUNT, Citation
+from daibiao.papers.reports.facts.citations import COUNT, NEWS, WHOLE, Citation
 from daibiao.papers.reports.facts.cleared_news import ClearedNews, UntaggedNews
 from daibiao.papers.reports.facts.contents import contents
 from daibiao.papers.reports.facts.counted_facts import (
@@ -24,14 +25,9 @@ from daibiao.papers.reports.facts.counted_facts import (
     figure_fact,
     remainder_fact,
 )
-from daibiao.papers.reports.facts.details import RESULT
-from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
-from daibiao.papers.reports.facts.matters import (
-    WORDINGS,
-    MatterWording,
-    day_words,
-    with_follow_ups,
-)
+from daibiao.papers.reports.facts.details import day_words
+from daibiao.papers.reports.facts.kinds import KINDS, MATTERS, widest_kind, wording_of
+from daibiao.papers.reports.facts.record_lines import LinePatterns, line_patterns
 from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.store import (
@@ -42,20 +38,18 @@ from daibiao.papers.reports.facts.store import (
     names_person,
 )
 from daibiao.papers.reports.facts.typed_values import TYPED
+from daibiao.papers.reports.facts.wording.story_forms import USUAL_LABELS
+from daibiao.papers.reports.facts.wording.unregistered import OWN_RECORDS
 from daibiao.papers.reports.models import UNSORTED_NEWS, RecordNote
 from daibiao.papers.reports.stories.hints import may_expose_someone
-from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS
 from daibiao.papers.reports.stories.story import WHOLE as WHOLE_SENTENCE
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.text.prose.name_tagger.names import is_tagger_available
 
 SETTING = "paper.setting"
 UNKNOWN_NUMBER = "unknown."  # before a number that an answer cited and no sheet has
-WHOLE = "whole"  # the details that stand for a record's line, and for that line with its news item
-NEWS = "news"
-_NEWS_ITEMS = (
-    "pasting.NewsItem"  # what a note of UNSORTED_NEWS is on; its package is a higher layer
-)
+# The model that a note of UNSORTED_NEWS refers to. Its package is a higher layer.
+_NEWS_ITEMS = "pasting.NewsItem"
 _SETTING = (
     "{town.name}", "写的是{$title}的工作", "统计期间为{$stretch}", "数字{$as_of}",
     "{?$ended}下一年是{$ahead}",
@@ -66,29 +60,14 @@ _SESSION = (
 )
 _DEPUTY = ("述职人是{deputy:name}代表", "来自{deputy:village}", "是{deputy:post}")
 _SPEAKER = "<{stated name speech.speaker}|{chair:name}|{elected_chair:name}|{listed_chair:name}>"
-# The kind that holds all records of a register which a paper may tell, where several hold some.
-_WIDEST_KINDS = {
-    "opinions": "opinion",
-    "suggestions": "suggestion",
-    "livelihood-projects": "project",
-    "trainings": "training",
-    "special-reports": "special_report",
-    "findings": "finding",
-    "activities": "activity",
-}
-_KINDS_OF_NOTES = {
-    KINDS[kind].register_slug: kind for kind in reversed((*WORDINGS, *contents().lines))
-} | _WIDEST_KINDS
 Screen = Callable[[Chip], Chip | None]
-_STORY_LABELS = {"situation": "经过", "problem": "问题", "action": "做法", "result": "结果"}
-_INSPECTION_LABELS = _STORY_LABELS | {"problem": "代表发现", "action": "代表建议"}
 
 
 @dataclass(frozen=True)
 class RecordClauses:
     """A record's description: the clauses `before` and `after` its problem and result (`story`).
 
-    There is one clause for each template; it is "" if its values are unknown.
+    There is one clause for each pattern; it is "" if its values are unknown.
     """
 
     before: tuple[str, ...]
@@ -107,13 +86,13 @@ class FactBook:
         self.facts = facts
         self._renderer = PatternRenderer(facts)
         self._by_key: dict[str, Fact | None] = {}
-        self._wordings: dict[CitableRecord, MatterWording] = {}
+        self._patterns: dict[CitableRecord, LinePatterns] = {}
         self._news_items: dict[int, ClearedNews] = {}
-        self._doubted: dict[
-            CitableRecord, list[str]
-        ] = {}  # what `exposes` kept out of a record's line
+        # The clauses that `exposes` kept out of each record's line.
+        self._private_clauses: dict[CitableRecord, list[str]] = {}
 
     def words(self, pattern: str) -> str:
+        """Return a sentence pattern filled in as plain text; "" if a value is unknown."""
         return plain_text(self._renderer.render(pattern))
 
     @cached_property
@@ -126,13 +105,13 @@ class FactBook:
         """The fact that states the place, period and chair, for a paper not read at a session."""
         return self._setting(f"{{$place}}人大主席是{_SPEAKER}")
 
-    def _setting(self, of_a_year: str) -> Fact:
+    def _setting(self, yearly_clause: str) -> Fact:
         scope = self.facts.scope
         patterns = [*_SETTING, f"上一年是{scope.year - 1}年"]
         if scope.register_slug == DEPUTY:
             patterns += _DEPUTY
         elif scope.town and not scope.register_slug and (scope.is_year or scope.is_several_years):
-            patterns.append(of_a_year)
+            patterns.append(yearly_clause)
         county = scope.town.county.name if scope.town and scope.town.county else ""
         return Fact(key=SETTING, text=county + "，".join(filter(None, map(self.words, patterns))))
 
@@ -142,9 +121,9 @@ class FactBook:
 
     def load(self, keys: Iterable[str]) -> None:
         """Read the figures and records of these keys together."""
-        wanted = [key for key in keys if key not in self._by_key]
-        self.facts.count_figures(key for key in wanted if figure_of(key))
-        citations = [*filter(None, map(_citation, wanted))]
+        unread = [key for key in keys if key not in self._by_key]
+        self.facts.count_figures(key for key in unread if figure_of(key))
+        citations = [*filter(None, map(_citation, unread))]
         self.facts.load_cited([*citations, *map(_in_widest_kind, citations)])
 
     def facts_of(self, keys: Iterable[str]) -> tuple[Fact, ...]:
@@ -162,13 +141,14 @@ class FactBook:
         return self._by_key[key]
 
     def why_missing(self, key: str) -> str:
+        """Return the message for a sentence that rests on a key which has no fact."""
         if key.startswith(UNKNOWN_NUMBER):
             return f"依据清单里没有第{key.removeprefix(UNKNOWN_NUMBER)}条"
         return "这句话依据的记录已作废、改过，或者不能再写"
 
     def key_of(self, record: CitableRecord, detail: str = WHOLE) -> str:
-        kind = _WIDEST_KINDS.get(KINDS[record.kind].register_slug, record.kind)
-        return Citation(kind, detail, self.facts.key(record)).code
+        """Return the key of a record's fact; with the detail NEWS, that of its news item."""
+        return Citation(widest_kind(record.kind), detail, self.facts.key(record)).code
 
     def record_of(self, key: str) -> CitableRecord | None:
         citation = _citation(key)
@@ -180,9 +160,9 @@ class FactBook:
         For a matter whose fact quotes no problem or result, return the matter's original texts.
         """
         facts = self.facts
-        texts = [*self._doubted.get(record, ()), *facts.withheld.get(record, ())]
+        texts = [*self._private_clauses.get(record, ()), *facts.withheld.get(record, ())]
         is_matter = record.address[0] in MATTERS and facts.scope.town and not facts.only_confirmed
-        if is_matter and not (texts or self._story(record) or self._wording(record).reply):
+        if is_matter and not (texts or self._story(record) or self._patterns_of(record).reply):
             story = facts.offered_story(record)
             parts: dict[str, str] = {}
             for source in facts.sources(record):
@@ -191,13 +171,17 @@ class FactBook:
                 )
             texts = [*parts.values()]
         # A topic is a part of its title.
-        whole = (one for one in texts if not any(one != other and one in other for other in texts))
+        whole = (
+            text for text in texts if not any(text != other and text in other for other in texts)
+        )
         return "。".join(map(_one_line, dict.fromkeys(whole)))
 
     def lost_words(self) -> list[str]:
         """Return the withheld text of each record that has no fact at all without it."""
-        records = dict.fromkeys([*self._doubted, *self.facts.withheld])
-        return [self.held_words(one) for one in records if self.fact(self.key_of(one)) is None]
+        records = dict.fromkeys([*self._private_clauses, *self.facts.withheld])
+        return [
+            self.held_words(record) for record in records if self.fact(self.key_of(record)) is None
+        ]
 
     def _read(self, key: str) -> Fact | None:
         if key in {SETTING, TOWN_FIGURE}:
@@ -223,11 +207,11 @@ class FactBook:
         record = next(iter(self.facts.cited_records(_in_widest_kind(citation))), None)
         if record and record.address[0] == UNSORTED_NEWS and not record.row.material:
             notes = self.facts.notes.values()  # it has been recorded since
-            moved = (one for one in notes if one.material_digest == record.row.cleared_digest)
+            moved = (note for note in notes if note.material_digest == record.row.cleared_digest)
             record = next((CitableRecord(NOTE, note) for note in moved), None)
-        if record and record.kind == NOTE and (kind := _KINDS_OF_NOTES.get(record.row.book)):
+        if record and record.kind == NOTE and (kinds := wording_of(record.row.book).worded_kinds):
             key = record.row.row - self.facts.scope.key_origin
-            return next(iter(self.facts.cited_records(Citation(kind, WHOLE, key))), record)
+            return next(iter(self.facts.cited_records(Citation(kinds[0], WHOLE, key))), record)
         return record
 
     def _statement(self, record: CitableRecord) -> Fact | None:
@@ -254,7 +238,7 @@ class FactBook:
             key=self.key_of(record),
             text=f"{town.name}：{clauses}" if town else str(clauses),
             story=clauses.story,
-            is_unsolved=self._wording(record).is_unsolved,
+            is_unsolved=self._patterns_of(record).is_unsolved,
             address=record.address if record.address[0] else None,
             town=town.code if town else "",
         )
@@ -269,17 +253,15 @@ class FactBook:
 
         Without `screen`, a clause that may expose somebody is left out, and kept for `held_words`.
         """
-        wording = self._wording(record)
+        line = self._patterns_of(record)
         renderer = PatternRenderer(self.facts, case=record, screen=screen)
         before, after = (
-            tuple(self._part(pattern, record, renderer) for pattern in patterns)
-            for patterns in (wording.before, wording.after)
+            tuple(self._clause(pattern, record, renderer) for pattern in patterns)
+            for patterns in (line.before, line.after)
         )
-        if RESULT in KINDS[record.kind].details:
-            after += (self._part(f"结果：{{{RESULT}}}", record, renderer),)
         story = "。".join(self._story(record))
-        if wording.reply and not (story or self.exposes(wording.reply)):
-            reply = Chip(Citation(record.kind, "story_result", 0).code, wording.reply)
+        if line.reply and not (story or self.exposes(line.reply)):
+            reply = Chip(Citation(record.kind, "story_result", 0).code, line.reply)
             shown = screen(reply) if screen else reply
             after += (f"承办单位的答复是“{shown.text}”" if shown else "",)
         return RecordClauses(before, story, after)
@@ -287,38 +269,20 @@ class FactBook:
     def day_of(self, record: CitableRecord) -> str:
         """Return the day of an event's record as a fact words it; "" for any other."""
         event = getattr(record.row, "event", None)
-        return day_words(event.held_on, self.facts, month_only=event.month_only) if event else ""
+        if event is None:
+            return ""
+        return day_words(event.held_on, self.facts.scope, month_only=event.month_only)
 
-    def _wording(self, record: CitableRecord) -> MatterWording:
-        if record not in self._wordings:
-            self._wordings[record] = self._find_wording(record)
-        return self._wordings[record]
+    def _patterns_of(self, record: CitableRecord) -> LinePatterns:
+        if record not in self._patterns:
+            self._patterns[record] = line_patterns(record, self.facts)
+        return self._patterns[record]
 
-    def _find_wording(self, record: CitableRecord) -> MatterWording:
-        if record.kind in WORDINGS:
-            return WORDINGS[record.kind](record, self.facts)
-        if record.kind == "finding" and not self.facts.scope.counts(
-            "findings.closed", record.row.pk
-        ):
-            return MatterWording(
-                contents().lines["finding"], ("仍在整改，尚未完成",), is_unsolved=True
-            )
-        if record.kind in contents().lines and self.facts.has_follow_ups(record):
-            return with_follow_ups(contents().lines[record.kind], record, self.facts)
-        if record.kind in contents().lines:
-            is_unsolved = KINDS[record.kind].register_slug == "plan-items"
-            return MatterWording(contents().lines[record.kind], is_unsolved=is_unsolved)
-        if record.kind == NOTE:
-            return MatterWording(())
-        kind = KINDS[record.kind]
-        names = (name for name in kind.details if name != RESULT)
-        return MatterWording((kind.label, *(f"{{{name}}}" for name in names)))
-
-    def _part(self, pattern: str, record: CitableRecord, renderer: PatternRenderer) -> str:
-        pieces = renderer.render(pattern.replace("{when}", f"{self.day_of(record)}，"))
+    def _clause(self, pattern: str, record: CitableRecord, renderer: PatternRenderer) -> str:
+        pieces = renderer.render(pattern)
         quoted = (chip.text for chip in chips_of(pieces) if not names_person(chip.code))
         if renderer.screen is None and any(map(self.exposes, quoted)):
-            self._doubted.setdefault(record, []).append(plain_text(pieces))
+            self._private_clauses.setdefault(record, []).append(plain_text(pieces))
             return ""
         return plain_text(pieces)
 
@@ -329,7 +293,7 @@ class FactBook:
         if not (is_matter or note):
             return []
         story = self.facts.story(record if is_matter else CitableRecord(NOTE, note))
-        labels = _INSPECTION_LABELS if record.address[0] == INSPECTIONS else _STORY_LABELS
+        labels = {**USUAL_LABELS, **wording_of(record.address[0]).story.labels}
         if story.is_answer:
             labels = labels | {"result": "答复"}
         parts = {labels[part]: text for part, text in story.parts.items()}
@@ -343,7 +307,7 @@ class FactBook:
             parts = {"目的": note.purpose} | parts
         lines = [f"{label}：{_one_line(text)}" for label, text in parts.items()]
         if any(map(self.exposes, parts.values())):
-            self._doubted.setdefault(record, []).extend(lines)
+            self._private_clauses.setdefault(record, []).extend(lines)
             return []
         return lines
 
@@ -384,6 +348,7 @@ class FactBook:
         return dict(items.values_list("pk", "name"))
 
     def news_of(self, note: RecordNote) -> ClearedNews:
+        """Return a note's news item with its names and private sentences found."""
         if note.pk not in self._news_items:
             self._news_items[note.pk] = ClearedNews.of(note, self.facts.residents)
         return self._news_items[note.pk]
@@ -397,7 +362,7 @@ class FactBook:
 
         Such text stays out of a fact, which every reader of a check may see, and is offered for
         sending only with a warning. Other text is not automatically safe to send: see
-        `outgoing.py`.
+        `writing/sheet/outgoing.py`.
         """
         return bool(self.facts.residents.find(text)) or may_expose_someone(text)
 
@@ -413,16 +378,8 @@ def _citation(key: str) -> Citation | None:
 
 
 def _in_widest_kind(citation: Citation) -> Citation:
-    """Return the citation under its register's broadest `RecordKind`.
-
-    A solved suggestion that was reopened is then still found, as a suggestion.
-    """
-    kind = _WIDEST_KINDS.get(KINDS[citation.kind].register_slug)
-    return (
-        Citation(kind, citation.detail, citation.key)
-        if kind and citation.key is not None
-        else citation
-    )
+    """Return a record's citation under the kind that has its line; a count's stays as it is."""
+    return citation if citation.key is None else replace(citation, kind=widest_kind(citation.kind))
 
 
 def _one_line(text: str) -> str:

@@ -1,4 +1,4 @@
-"""The details by which a source tells its follow-ups: found, handed over, done and checked."""
+"""Word the follow-up tasks of a record: how many were handed over, closed and inspected again."""
 
 from collections.abc import Callable, Sequence
 from datetime import timedelta
@@ -8,7 +8,7 @@ from daibiao.figures.catalogue.follow_ups import verb_on
 from daibiao.papers.reports.facts import phrases
 from daibiao.papers.reports.facts.details import (
     MAX_LISTED,
-    QuotingKind,
+    DetailPrivacy,
     RecordDetail,
     month,
 )
@@ -21,6 +21,18 @@ from daibiao.records.supervision.replay import SETS_UNIT, History
 from daibiao.records.supervision.steps import OPEN, State, Verb
 
 MAX_QUOTED_LENGTH = 80
+# These end the line of a record that has follow-up tasks.
+FOLLOW_UP_CLAUSES = (
+    "[{handed_month}]交[{handed_to}]研究处理{handed}项",
+    "已销号{mended}项",
+    "尚未销号{unmended}项",
+    "终止办理{given_up}项",
+    (
+        "其中“{mended_matter}”已[于{mended_month}]销号[，办理结果是“{mended_outcome}”]"
+        "[，{mended_revisited}代表回头看确认落实到位]"
+    ),
+    "“{unmended_matter}”[{?unmended_relapsed}经代表回头看发现落实不到位，]尚未销号",
+)
 Write = Callable[[Sequence[History], ReportScope], str]
 
 
@@ -30,37 +42,37 @@ def follow_up_details(slug: str) -> dict[str, RecordDetail]:
     Those named `mended_…` all describe the same closed task, chosen as an example.
     """
 
-    def detail(write: Write, quoting: QuotingKind = QuotingKind.VALUE) -> RecordDetail:
+    def detail(write: Write, privacy: DetailPrivacy = DetailPrivacy.VALUE) -> RecordDetail:
         return RecordDetail(
             "",
             lambda row, scope: write(scope.handed_over((slug, row.pk)), scope),
-            is_prose=quoting is QuotingKind.CASE,
-            quoting=quoting,
+            is_prose=privacy is DetailPrivacy.FREE_TEXT,
+            privacy=privacy,
         )
 
     def listed(row: Any, scope: ReportScope) -> str:
-        texts = [one.item.text for one in scope.follow_ups.get((slug, row.pk), ())]
+        texts = [task.item.text for task in scope.follow_ups.get((slug, row.pk), ())]
         return "" if any(map(may_expose_someone, texts)) else phrases.enumeration("\n".join(texts))
 
     return {
         "listed": RecordDetail("", listed, is_prose=True),
         "handed": detail(_count(*State)),
         "handed_month": detail(_handed_month),
-        "handed_to": detail(_units, QuotingKind.TITLE),
+        "handed_to": detail(_units, DetailPrivacy.PUBLIC_TITLE),
         "mended": detail(_count(State.CLOSED)),
         "unmended": detail(_count(*OPEN)),
         "given_up": detail(_count(State.DROPPED)),
-        "mended_matter": detail(_of_example(_matter), QuotingKind.CASE),
-        "mended_outcome": detail(_of_example(_outcome), QuotingKind.CASE),
+        "mended_matter": detail(_of_example(_matter), DetailPrivacy.FREE_TEXT),
+        "mended_outcome": detail(_of_example(_outcome), DetailPrivacy.FREE_TEXT),
         "mended_month": detail(_of_example(_closing_month)),
         "mended_revisited": detail(_of_example(_revisit_month)),
-        "unmended_matter": detail(_open_matter, QuotingKind.CASE),
+        "unmended_matter": detail(_open_matter, DetailPrivacy.FREE_TEXT),
         "unmended_relapsed": detail(_relapse_month),
     }
 
 
 def mended_from_earlier(scope: ReportScope) -> Rows:
-    """The follow-ups that were open when the period began, and closed at its end."""
+    """Return the follow-ups that were open when the period began, and closed at its end."""
     rows = valid_follow_ups().filter(
         township__in=scope.towns, handed_over_on__lt=scope.period.first
     )
@@ -71,12 +83,12 @@ def mended_from_earlier(scope: ReportScope) -> Rows:
 
 
 def _count(*states: State) -> Write:
-    return lambda handed, _: str(sum(one.item.state in states for one in handed) or "")
+    return lambda handed, _: str(sum(task.item.state in states for task in handed) or "")
 
 
 def _handed_month(handed: Sequence[History], scope: ReportScope) -> str:
     """Return the month in which the follow-ups went to their current units; "" if they differ."""
-    months = {month("taken_on").write(one.latest(*SETS_UNIT), scope) for one in handed}
+    months = {month("taken_on").write(task.latest(*SETS_UNIT), scope) for task in handed}
     return months.pop() if len(months) == 1 else ""
 
 
@@ -86,9 +98,9 @@ def _units(handed: Sequence[History], scope: ReportScope) -> str:
     Return "" if a task was reassigned after the cut-off day: listeners would blame the wrong unit.
     """
     now = {item.pk: item.unit for item in scope.moved_follow_ups} if handed else {}
-    if any(now.get(one.item.pk, one.item.unit) != one.item.unit for one in handed):
+    if any(now.get(task.item.pk, task.item.unit) != task.item.unit for task in handed):
         return ""
-    units = list(dict.fromkeys(one.item.unit for one in handed if one.item.unit))
+    units = list(dict.fromkeys(task.item.unit for task in handed if task.item.unit))
     return "、".join(units[:MAX_LISTED]) + ("等单位" if len(units) > MAX_LISTED else "")
 
 
@@ -96,8 +108,8 @@ def _of_example(write: Callable[[History, ReportScope], str]) -> Write:
     """Wrap `write` so that it describes the closed follow-up with the most quotable details."""
 
     def write_example(handed: Sequence[History], scope: ReportScope) -> str:
-        closed = [one for one in handed if one.item.closed_on and _matter(one, scope)]
-        closed.sort(key=lambda one: (not _outcome(one, scope), not _revisit_month(one, scope)))
+        closed = [task for task in handed if task.item.closed_on and _matter(task, scope)]
+        closed.sort(key=lambda task: (not _outcome(task, scope), not _revisit_month(task, scope)))
         return write(closed[0], scope) if closed else ""
 
     return write_example
@@ -122,8 +134,8 @@ def _revisit_month(history: History, scope: ReportScope) -> str:
 
 def _open_example(handed: Sequence[History], scope: ReportScope) -> History | None:
     """Return an open follow-up to quote, preferring one that failed a re-inspection, or None."""
-    quotable = [one for one in handed if one.item.state in OPEN and _matter(one, scope)]
-    return min(quotable, key=lambda one: _standing_relapse(one) is None, default=None)
+    quotable = [task for task in handed if task.item.state in OPEN and _matter(task, scope)]
+    return min(quotable, key=lambda task: _standing_relapse(task) is None, default=None)
 
 
 def _standing_relapse(history: History) -> FollowUpStep | None:

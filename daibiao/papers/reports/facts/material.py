@@ -13,12 +13,13 @@ from daibiao.lib.refusal import Refused
 from daibiao.office.dossier.records import find_register_row
 from daibiao.office.entries.register_row import RegisterRow
 from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.facts.noted_stories import confirm_part, mark_read, set_parts
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.queries import statements
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.models import RecordNote, StatedFact, towns_of
-from daibiao.papers.reports.stories.story import COLUMNS, confirm_part, mark_read, set_parts
+from daibiao.papers.reports.stories.story import COLUMNS
 
 
 class NamesResident(Refused):

@@ -1,4 +1,4 @@
-"""List all the facts of a period, also those that no sheet holds, for the check of a text."""
+"""List every total and record of a period as a fact, for the check of a text to search."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -9,11 +9,11 @@ from daibiao.core.registers.former_values import changed_since
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.codes import of_subject, without_subject
 from daibiao.papers.reports.check_results import OTHER_WORDS, Fact
+from daibiao.papers.reports.facts.citations import NEWS
 from daibiao.papers.reports.facts.contents import contents
-from daibiao.papers.reports.facts.details import value_at
-from daibiao.papers.reports.facts.fact_book import NEWS, SETTING, FactBook
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.matters import WORDINGS, day_words
+from daibiao.papers.reports.facts.details import day_words, value_at
+from daibiao.papers.reports.facts.fact_book import SETTING, FactBook
+from daibiao.papers.reports.facts.kinds import KINDS, WORDED_KINDS, wording_of
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.store import (
     NOTE,
@@ -27,8 +27,6 @@ from daibiao.papers.reports.values import format_number
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.text.prose.segmentation import SENTENCE
 
-_CLOSING_DAYS = {"opinion": "resulted_on", "suggestion": "concluded_on", "project": "completed_on"}
-
 
 class PeriodFacts:
     """Lazily iterates over all facts of a period: setting, typed facts, totals and records."""
@@ -40,7 +38,9 @@ class PeriodFacts:
         book, facts = self._book, self._book.facts
         yield self._setting
         if not facts.only_confirmed:
-            answers = (book.key_of(CitableRecord(STATED, one)) for one in facts.stated.values())
+            answers = (
+                book.key_of(CitableRecord(STATED, answer)) for answer in facts.stated.values()
+            )
             yield from (fact for fact in book.facts_of(answers) if not fact.total)
         book.load(self._total_keys)
         yield from filter(None, map(self._total, book.facts_of(self._total_keys)))
@@ -59,7 +59,7 @@ class PeriodFacts:
 
     def samples(self) -> Iterator[Fact]:
         """Yield a few records of each kind, without reading the others."""
-        for kind in _kinds():
+        for kind in WORDED_KINDS:
             records = self._book.facts.first_records(kind, 1)
             self._book.facts.remember(records)
             yield from self._book.facts_of(map(self._book.key_of, records[:1]))
@@ -73,7 +73,12 @@ class PeriodFacts:
         """The codes of the totals that a paper of this scope states even if they are 0."""
         slug, subject = self._book.facts.scope.register_slug, self._book.facts.scope.subject
         scope = {"": "town", DEPUTY: "deputy"}.get(slug, "" if subject else "event")
-        return [code for one in contents().sections if one.scope == scope for code in one.totals]
+        return [
+            code
+            for section in contents().sections
+            if section.scope == scope
+            for code in section.totals
+        ]
 
     @cached_property
     def _total_keys(self) -> list[str]:
@@ -97,11 +102,7 @@ class PeriodFacts:
 
     @cached_property
     def _records(self) -> list[Fact]:
-        return worded_records(self._book.facts, _kinds(), _word_records)
-
-
-def _kinds() -> list[str]:
-    return [kind for kind in (*WORDINGS, *contents().lines) if KINDS[kind].register_slug in BY_SLUG]
+        return worded_records(self._book.facts, WORDED_KINDS, _word_records)
 
 
 def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
@@ -111,7 +112,9 @@ def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
     """
     notes = facts.items_on_deputy
     if not facts.scope.register_slug:
-        notes = [one for one in facts.notes.values() if one.book == UNSORTED_NEWS and one.material]
+        notes = [
+            note for note in facts.notes.values() if note.book == UNSORTED_NEWS and note.material
+        ]
     return [CitableRecord(NOTE, note) for note in notes]
 
 
@@ -130,14 +133,14 @@ def _word_records(records: Sequence[CitableRecord], facts: ReportFacts) -> Itera
 def _with_columns(record: CitableRecord, columns: list[Column], book: FactBook) -> Fact | None:
     facts = book.facts
     fact = book.fact(book.key_of(record, NEWS)) or book.fact(book.key_of(record))
-    if fact is None or (facts.only_confirmed and record.address[0] == "disputes"):
+    if fact is None or (facts.only_confirmed and wording_of(record.address[0]).is_restricted):
         return fact
     words = [_column_words(record, column, book) for column in columns]
     if not fact.story and not facts.only_confirmed:
-        # The clerk may have chosen them as a case. Nothing private: a message may quote it.
+        # The clerk may have sent the withheld text. A message may quote it, so nothing private.
         held = SENTENCE.findall(book.held_words(record))
         words += (sentence for sentence in held if not book.exposes(sentence))
-    return replace(fact, columns=tuple(filter(None, [*words, *_matter_words(record, book)])))
+    return replace(fact, columns=tuple(filter(None, [*words, *_closing_words(record, book)])))
 
 
 def recorded_values(record: CitableRecord, book: FactBook) -> list[str]:
@@ -155,7 +158,7 @@ def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
         return ""
     value = value_at(record.row, column.field)
     if column.kind is Kind.DATE:
-        day = day_words(value, book.facts) if column.timing is column.timing.PAST else ""
+        day = day_words(value, book.facts.scope) if column.timing is column.timing.PAST else ""
         return day and day + column.heading.removesuffix("时间").removesuffix("日期")
     if value is None or not column.unit:
         return ""
@@ -165,12 +168,14 @@ def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
     return f"{column.heading}{format_number(value)}{column.unit}"
 
 
-def _matter_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
-    """Yield a matter's problem, its result and its closing date, as texts to check against."""
-    if record.kind not in _CLOSING_DAYS:
+def _closing_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
+    """Yield the problem, result and closing day of a record whose line declares such a day."""
+    kind = KINDS[record.kind]
+    closing = kind.line.closing if kind.line else None
+    if closing is None:
         return
     facts, result = book.facts, ""
-    if record.kind != "project":
+    if "story_problem" in kind.details:
         story = facts.story(record)
         if facts.scope.town and not facts.only_confirmed:
             story = facts.offered_story(record)
@@ -178,6 +183,5 @@ def _matter_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
             yield story["problem"]
             yield story["result"]
             result = "".join(filter(str.isalpha, story["result"]))
-    if day := day_words(getattr(record.row, _CLOSING_DAYS[record.kind]), facts):
-        step = "完工" if record.kind == "project" else "办结"
-        yield f"{day}{step}{OTHER_WORDS}完成 建成 办好 解决 {result}"
+    if day := day_words(value_at(record.row, closing.column), facts.scope):
+        yield f"{day}{closing.verb}{OTHER_WORDS}完成 建成 办好 解决 {result}"

@@ -48,7 +48,7 @@ MIN_TELLING_GROWTH = 10  # per cent
 
 @dataclass
 class PatternRenderer:
-    """Fills sentence templates with linked values from the records.
+    """Fills sentence patterns with linked values from the records.
 
     Bare placeholders refer to the record `case`; `cited` are the records already mentioned. With
     `field`, lists hold only the records of that policy area. `highlights` are the names of the
@@ -75,7 +75,7 @@ class PatternRenderer:
         return merge_text(tidy)
 
     def in_office_words(self, pattern: str) -> str:
-        """Adapt a template to the office: `{$place}党委` becomes 街道党工委 in a street.
+        """Adapt a pattern to the office: `{$place}党委` becomes 街道党工委 in a street.
 
         In a county's paper the place becomes 乡镇, since its facts are its townships', not its own.
         """

@@ -1,6 +1,6 @@
-"""Find the masks of a request that a model has copied into its paper.
+"""Find the masks, such as 某某, that a chat model has copied from its request into a paper.
 
-They are not put back by the program: a mask may stand for a road, or for somebody in need.
+The program does not restore the masked words: they may name a road, or somebody in need.
 """
 
 from collections.abc import Iterable, Iterator

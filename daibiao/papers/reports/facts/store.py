@@ -24,8 +24,9 @@ from daibiao.figures.written_up import WrittenUp, find_written_up
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.draft import Chip, chip
 from daibiao.papers.reports.facts.citations import COUNT, Citation
-from daibiao.papers.reports.facts.details import RESULT, QuotingKind, RecordDetail
-from daibiao.papers.reports.facts.kinds import KINDS, OWN_RECORDS
+from daibiao.papers.reports.facts.details import RESULT, DetailPrivacy, RecordDetail
+from daibiao.papers.reports.facts.kinds import KINDS, MATTERS, sources_of, wording_of
+from daibiao.papers.reports.facts.noted_stories import is_read, story_of
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.queries import Rows
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
@@ -36,20 +37,8 @@ from daibiao.papers.reports.reader.town_names import load_place_names
 from daibiao.papers.reports.stories.achievements import is_only_answered, is_shown_done
 from daibiao.papers.reports.stories.hints import HintKind, PrivacyHint, hints_in
 from daibiao.papers.reports.stories.repeats import RepeatFinder
-from daibiao.papers.reports.stories.sources import (
-    StorySource,
-    is_result_in_doubt,
-    result_in_remark,
-    sources_of,
-)
-from daibiao.papers.reports.stories.story import (
-    MATTERS,
-    WHOLE,
-    Story,
-    is_read,
-    speaks_in_person,
-    story_of,
-)
+from daibiao.papers.reports.stories.sources import StorySource, is_result_in_doubt, result_in_remark
+from daibiao.papers.reports.stories.story import WHOLE, Story, speaks_in_person
 from daibiao.papers.reports.totals.count_assessment import KnownTotals, is_overtaken
 from daibiao.papers.reports.totals.counting import counts_of
 from daibiao.papers.reports.totals.term_totals import YearOfTotal
@@ -61,18 +50,12 @@ from daibiao.records.matters.topics import propose_topic
 from daibiao.text.prose.lexicon.vocabulary import Names
 from daibiao.text.prose.quantities.amounts import find_amounts
 
-MAX_CANDIDATES = 60  # the weightiest of a kind; cases are chosen among them
+MAX_CANDIDATES = 60  # the most important of a kind; examples are chosen among them
 MAX_MATTERS_READ = 1000  # whether a matter was solved is read from its texts, not in a query
 MAX_CASES_OF_A_THIN_YEAR = 12
 QUERIES_AT_ONCE = 25  # each may take dozens of columns, and a statement can have 1,664
 NOTE = "note"
 STATED = "stated"
-RESTRICTED_STORIES = frozenset({"disputes"})  # not every reader of a draft may see their columns
-# The clerk wrote a note or a statement for the paper. The others stand in the paragraphs on
-# shortcomings and tasks, which have to be accepted one by one.
-READ_ELSEWHERE = frozenset(
-    {NOTE, STATED, "open_finding", *(k for k in KINDS if KINDS[k].register_slug == "plan-items")}
-)
 FIRST_MONTHS = timedelta(days=120)
 
 
@@ -118,10 +101,10 @@ def is_prose(code: str) -> bool:
     return detail is not None and detail.is_prose
 
 
-def quoting_of(code: str) -> QuotingKind:
+def privacy_of(code: str) -> DetailPrivacy:
     """Return the privacy class of the text that a code cites; VALUE for a figure or a count."""
     detail = detail_of(code)
-    return detail.quoting if detail else QuotingKind.VALUE
+    return detail.privacy if detail else DetailPrivacy.VALUE
 
 
 class ReportFacts:
@@ -521,7 +504,7 @@ class ReportFacts:
         kind = KINDS[record.kind]
         if not kind.field_detail:
             return ""
-        if kind.register_slug in {"opinions", "suggestions"} and record.row.topic:
+        if kind.register_slug in MATTERS and record.row.topic:
             return str(record.row.topic)
         title = self.words(record, kind.field_detail)
         if title not in self._fields:
@@ -585,7 +568,7 @@ class ReportFacts:
         """Whether the paper may quote the record's unconfirmed text; never in a county's paper."""
         if self.only_confirmed or self.scope.town is None:
             return False
-        if record.address[0] in RESTRICTED_STORIES:
+        if wording_of(record.address[0]).is_restricted:
             return False
         if record.kind == NOTE or self.is_starred(record):
             return True
@@ -624,19 +607,19 @@ class ReportFacts:
 
     def _is_unread(self, record: CitableRecord, name: str, words: str) -> bool:
         detail = KINDS[record.kind].details[name]
-        if not words or detail.quoting is not QuotingKind.CASE or detail.part:
+        if not words or detail.privacy is not DetailPrivacy.FREE_TEXT or detail.part:
             return False
-        if record.kind in READ_ELSEWHERE or record.kind in OWN_RECORDS:
+        if not KINDS[record.kind].needs_review:
             return False
         return not is_read(self.notes.get(record.address), name, words)
 
     def unseen_codes(self, chips: Iterable[Chip]) -> frozenset[str]:
         """Return the codes of the linked values that quote text which nobody has confirmed."""
-        quoting = [chip for chip in chips if is_prose(chip.code)]
-        self.load_cited([*filter(None, (valid_citation(chip.code) for chip in quoting))])
+        prose = [chip for chip in chips if is_prose(chip.code)]
+        self.load_cited([*filter(None, (valid_citation(chip.code) for chip in prose))])
         return frozenset(
             chip.code
-            for chip in quoting
+            for chip in prose
             if self.unconfirmed_parts([chip]) or self.unread_pieces([chip])
         )
 
@@ -648,7 +631,7 @@ class ReportFacts:
         if (record, name) not in self._words:
             if name not in KINDS[record.kind].details:
                 raise KeyError(
-                    f"{record.kind} has no detail {name} in papers/reports/facts/kinds.py"
+                    f"{record.kind} has no detail {name} in papers/reports/facts/wording/"
                 )
             detail = KINDS[record.kind].details[name]
             source = self.story(record) if detail.part else record.row

@@ -1,7 +1,7 @@
-"""Keep the wording of a period's records, and after a write word only those that it bears on.
+"""Cache the lines of a period's records, and after a write renew only the lines that it affects.
 
-A kind of record rests on the tables that were read to word it. Of the busiest tables, a record
-rests only on the rows that it links to.
+A line depends on every table that was read to word its kind. In the table of a register that
+`is_standalone`, it depends only on the rows that its record links to.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -20,21 +20,18 @@ from daibiao.core.audit.versions import LoggedWrite
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.sql_cache import tables_read_by
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.kinds import KINDS, REGISTER_WORDINGS
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.store import MAX_CANDIDATES, CitableRecord, ReportFacts
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Event
 
-MAX_RECORDS = 1000  # of each kind in a town; a county has the weightiest
-# A row of these is in no line of a record that does not link to it, as one of a roll would be.
-_STANDALONE_REGISTERS = (
-    "opinions", "suggestions", "disputes", "visits",
-    "activities", "inspections", "receptions", "trainings",
-)  # fmt: skip
+MAX_RECORDS = 1000  # of each kind in a town; a county has only the most important
 _STANDALONE = frozenset(
-    {Event._meta.label, *(BY_SLUG[slug].model._meta.label for slug in _STANDALONE_REGISTERS)}
-)
+    BY_SLUG[wording.slug].model._meta.label
+    for wording in REGISTER_WORDINGS
+    if wording.is_standalone
+) | {Event._meta.label}
 _KEPT = "worded records"
 Address = tuple[str, int]
 WordRecords = Callable[[Sequence[CitableRecord], ReportFacts], Iterable[Fact | None]]
@@ -43,12 +40,12 @@ WordRecords = Callable[[Sequence[CitableRecord], ReportFacts], Iterable[Fact | N
 class _Line(NamedTuple):
     fact: Fact | None
     address: Address
-    rows: frozenset[RowRef]  # those of the standalone tables that it rests on
+    rows: frozenset[RowRef]  # those of the standalone tables that it was worded from
 
 
 @dataclass(frozen=True)
 class _WordedKind:
-    lines: Mapping[int, _Line]  # by the key of the row, the weightiest first
+    lines: Mapping[int, _Line]  # by the key of the row, the most important first
     tables: frozenset[str]
 
 
@@ -84,11 +81,11 @@ class _Changes:
         else:
             self.whole_tables.add(write.table)
 
-    def bear_on(self, name: str, worded: _WordedKind) -> bool:
+    def affect(self, name: str, worded: _WordedKind) -> bool:
         has_note = any(slug == KINDS[name].register_slug for slug, _ in self.notes)
         return has_note or not self.tables.isdisjoint(worded.tables)
 
-    def lines_left(self, worded: _WordedKind) -> dict[int, _Line]:
+    def unaffected_lines(self, worded: _WordedKind) -> dict[int, _Line]:
         if not self.whole_tables.isdisjoint(worded.tables):
             return {}
         return {
@@ -109,8 +106,8 @@ def worded_records(facts: ReportFacts, kinds: Iterable[str], word: WordRecords) 
     for name in kinds:
         if not (earlier and changes):
             worded[name] = _word_kind(name, facts, word, _WordedKind({}, frozenset()))
-        elif changes.bear_on(name, before := earlier.kinds[name]):
-            left = _WordedKind(changes.lines_left(before), before.tables)
+        elif changes.affect(name, before := earlier.kinds[name]):
+            left = _WordedKind(changes.unaffected_lines(before), before.tables)
             worded[name] = _word_kind(name, facts, word, left)
         else:
             worded[name] = before
@@ -123,7 +120,7 @@ def worded_records(facts: ReportFacts, kinds: Iterable[str], word: WordRecords) 
 
 def _setting_of(facts: ReportFacts) -> object:
     """Return the inputs, other than residents' names, whose change invalidates every fact."""
-    answers = {code: one.value for code, one in facts.stated.items() if code not in BY_CODE}
+    answers = {code: answer.value for code, answer in facts.stated.items() if code not in BY_CODE}
     return timezone.localdate(), facts.scope.speech_day, answers, facts.confidential_texts
 
 
@@ -208,7 +205,7 @@ def _standalone_rows(first: Model) -> frozenset[RowRef]:
 @cache
 def _links_of(model: type[Model]) -> list[tuple[str, str]]:
     """Return (table, column) for each key column of a model that points to `_STANDALONE`."""
-    links = (one for one in model._meta.concrete_fields if isinstance(one, ForeignKey))
-    columns = [(one.remote_field.model._meta.label, one.attname) for one in links]
+    links = (link for link in model._meta.concrete_fields if isinstance(link, ForeignKey))
+    columns = [(link.remote_field.model._meta.label, link.attname) for link in links]
     columns.append((model._meta.label, "pk"))
     return [(table, column) for table, column in columns if table in _STANDALONE]

@@ -1,6 +1,6 @@
 """The story of a record (事例): its problem, the action taken and the result.
 
-The program never cuts words out of a text. `sources.py` finds the texts of a record and offers
-the short ones whole, `story.py` joins them with the clerk's words, `achievements.py` says whether
-the thing was done, and `hints.py` finds what a person should notice before choosing.
+The program never cuts words out of a text. `story.py` holds the parts, `sources.py` finds the short
+texts that can be quoted whole, `achievements.py` says whether the thing was done, and `hints.py`
+finds the names and private matters that a person should notice first.
 """

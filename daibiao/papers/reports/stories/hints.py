@@ -36,6 +36,10 @@ _HALF_HIDDEN_NAME = lazy_re(f"{SURNAME}(?:某+|[*＊]+)")
 _PLACE_SUFFIX = lazy_re("(?:村|社区|乡|镇|县|市|区|水库)$")
 _AFTER_VILLAGE = lazy_re(r"(?:村|社区)(?=(?P<rest>\w.{1,15}))")
 _DOUBTFUL_WORD = lazy_re("[我他她]家|家[里中]|本人|投诉")
+_IN_NEED = lazy_re(
+    "慰问|看望|困难(?:群众|家庭|户|学生|党员)|贫困|脱贫户|监测户|[低五无]保户?|特困|弱势|残疾"
+    "|孤[儿寡]|留守|困境|困难儿童"
+)
 
 
 class HintKind(StrEnum):
@@ -209,3 +213,8 @@ def _with_short_forms(public: Collection[str], text: str) -> set[str]:
     short = (_PLACE_SUFFIX.sub("", name) for name in begun)
     forms = {*begun, *(name for name in short if len(name) >= MIN_NAME_LENGTH)}
     return {name for name in forms if name in text}
+
+
+def tells_of_need(text: str) -> bool:
+    """Whether the text mentions people in need, or a visit to them."""
+    return _IN_NEED.search(text) is not None

@@ -1,4 +1,4 @@
-"""The texts of a record from which its story is told, and the short ones that are offered whole."""
+"""Find the short statements in a record's texts that a paper may quote as problem or result."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -8,8 +8,7 @@ from daibiao.lib.cell_text import is_nothing
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.office.parsing.finished_work import states_result
-from daibiao.records.matters.models import Dispute, Opinion, Suggestion
-from daibiao.records.matters.models.disputes import DisputeKind, Performed
+from daibiao.records.matters.models import Opinion, Suggestion
 from daibiao.records.matters.models.opinion_choices import Result
 from daibiao.records.matters.models.outcomes import Outcome
 from daibiao.records.matters.models.satisfaction import Satisfaction
@@ -18,8 +17,6 @@ from daibiao.records.matters.outcomes import outcome_of, round_on
 
 MIN_STATEMENT_LENGTH = 2
 MAX_STATEMENT_LENGTH = 50
-# Village and month are enough for neighbours to recognise a family's quarrel.
-INTIMATE_DISPUTES = (DisputeKind.MARRIAGE, DisputeKind.MEDICAL)
 # A colon opens a letter (尊敬的书记：) or a list.
 _INNER_STOP = lazy_re(r"[。！？!?；;：\n\r]|(?<!\d):")
 _REMARK_PARTS = lazy_re("[；;\n]")
@@ -40,19 +37,6 @@ class StorySource:
     part: str
     label: str
     text: str
-
-
-def sources_of(row: Any, until: date) -> list[StorySource]:
-    """Return a matter's problem and result texts as of `until`; none if it is confidential."""
-    if isinstance(row, Opinion):
-        sources = _of_opinion(row, until)
-    elif isinstance(row, Suggestion):
-        sources = _of_suggestion(row, until)
-    elif isinstance(row, Dispute):
-        sources = _of_dispute(row, until)
-    else:
-        sources = []
-    return [source for source in sources if source.text.strip()]
 
 
 def short_cells(sources: list[StorySource]) -> dict[str, str]:
@@ -122,37 +106,3 @@ def is_result_in_doubt(row: Any, until: date) -> bool:
         return False
     is_later = answered_on is not None and answered_on > until
     return is_reopened or is_later or satisfaction == Satisfaction.DISSATISFIED
-
-
-def _of_opinion(opinion: Opinion, until: date) -> list[StorySource]:
-    if opinion.secret:
-        return []
-    sources = [StorySource("problem", "反映内容", opinion.content)]
-    current = round_on(opinion, until)
-    if current.result != Result.OPEN and not is_result_in_doubt(opinion, until):
-        sources.append(StorySource("result", "办理情况", outcome_of(opinion, until).line))
-        sources.append(StorySource("result", "答复内容", current.answer))
-    return [*sources, StorySource("result", "备注", result_in_remark(opinion, until))]
-
-
-def _of_suggestion(suggestion: Suggestion, until: date) -> list[StorySource]:
-    sources = []
-    is_secret = suggestion.opinion is not None and suggestion.opinion.secret
-    if suggestion.content.strip() != suggestion.title and not is_secret:
-        sources.append(StorySource("problem", "建议正文", suggestion.content))
-    if suggestion.result_class and not is_result_in_doubt(suggestion, until):
-        sources.append(StorySource("result", "办理情况", outcome_of(suggestion, until).line))
-        if letters := [*suggestion.letters.all()]:
-            sources.append(StorySource("result", "答复内容", letters[-1].words))
-    return [*sources, StorySource("result", "备注", result_in_remark(suggestion, until))]
-
-
-def _of_dispute(dispute: Dispute, until: date) -> list[StorySource]:
-    if dispute.kind in INTIMATE_DISPUTES:
-        return []
-    sources = [StorySource("problem", "纠纷情况", dispute.facts)]
-    is_broken = dispute.performed == Performed.BROKEN and (dispute.followed_up_on or until) <= until
-    if dispute.settled_on is not None and dispute.settled_on <= until and not is_broken:
-        sources.append(StorySource("result", "协议内容", dispute.agreement))
-        sources.append(StorySource("result", "备注", result_of_work(dispute.remark)))
-    return sources

@@ -8,8 +8,8 @@ from daibiao.core.people.models import Person
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.office.importing.actions import undo
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.models import RecordNote
-from daibiao.papers.reports.stories.story import story_of
 from daibiao.records.events.models import Attendance
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import Inspection

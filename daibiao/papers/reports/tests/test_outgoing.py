@@ -11,8 +11,9 @@ from daibiao.lib.periods import Period
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet, outgoing_of
 from daibiao.papers.reports.assistant.revision_orders import place_order
-from daibiao.papers.reports.facts.details import QuotingKind, text
-from daibiao.papers.reports.facts.fact_book import NEWS, FactBook
+from daibiao.papers.reports.facts.citations import NEWS
+from daibiao.papers.reports.facts.details import DetailPrivacy, text
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report
@@ -93,7 +94,7 @@ def test_the_clerks_own_words_for_the_model_pass_the_gate_too() -> None:
 
 
 def test_a_column_is_held_back_unless_it_is_declared_public() -> None:
-    assert text("remark").quoting is QuotingKind.CASE
+    assert text("remark").privacy is DetailPrivacy.FREE_TEXT
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from daibiao.papers.reports.actions import TargetGone, settle_notes
 from daibiao.papers.reports.editing.from_records.gaps import unwritten_stars
 from daibiao.papers.reports.facts import phrases
 from daibiao.papers.reports.facts.material import NamesResident, save_note, save_story
+from daibiao.papers.reports.facts.noted_stories import set_parts, story_of
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
@@ -20,7 +21,7 @@ from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.sign_off import NotConfirmed, SignOff, sign_off
 from daibiao.papers.reports.stories.achievements import is_shown_done
 from daibiao.papers.reports.stories.hints import hints_in
-from daibiao.papers.reports.stories.story import UNSEEN, WHOLE, set_parts, story_of
+from daibiao.papers.reports.stories.story import UNSEEN, WHOLE
 from daibiao.papers.reports.tests.drafting import (
     a_suggestion,
     an_inspection,

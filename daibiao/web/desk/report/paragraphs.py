@@ -28,14 +28,14 @@ from daibiao.papers.reports.editing.from_records.text_suggestions import (
     last_years_words,
 )
 from daibiao.papers.reports.editing.paragraph_edits import decide
+from daibiao.papers.reports.facts.kinds import questions_for
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
-from daibiao.papers.reports.stories.questions import questions_for
-from daibiao.papers.reports.stories.story import story_of
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.breaks import index_of_whole, without_breaks
 from daibiao.papers.reports.writing.outlines.composer import follows_outline, subjects_in

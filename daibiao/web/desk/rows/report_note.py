@@ -29,18 +29,19 @@ from daibiao.papers.reports.editing.from_records.news_piece import (
 from daibiao.papers.reports.editing.from_records.text_suggestions import sentences_about
 from daibiao.papers.reports.facts.cleared_news import release_news
 from daibiao.papers.reports.facts.details import value_at
+from daibiao.papers.reports.facts.kinds import questions_for, sources_of, wording_of
 from daibiao.papers.reports.facts.material import (
     note_of,
     refuse_private_words,
     save_note,
     save_story,
 )
+from daibiao.papers.reports.facts.noted_stories import story_of
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.facts.store import RESTRICTED_STORIES, ReportFacts
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Report, StoryPart
-from daibiao.papers.reports.stories.questions import questions_for
-from daibiao.papers.reports.stories.sources import StorySource, as_statement, sources_of
-from daibiao.papers.reports.stories.story import COLUMNS, story_of
+from daibiao.papers.reports.stories.sources import StorySource, as_statement
+from daibiao.papers.reports.stories.story import COLUMNS
 from daibiao.papers.reports.writing.outlines import FORMS
 from daibiao.papers.reports.writing.sheet.doubts import MaskingDoubts
 from daibiao.records.events.models import Event
@@ -81,7 +82,7 @@ class NoteForm(forms.Form):
     ) -> None:
         self.entry, self.note = entry, note_of(entry)
         story = story_of(entry.row, self.note)
-        is_hidden = self.note.book in RESTRICTED_STORIES and not is_opened
+        is_hidden = wording_of(self.note.book).is_restricted and not is_opened
         self.story = story.confirmed if is_hidden else story
         self.is_hidden = is_hidden
         initial = {column: self.story[part] for part, column in COLUMNS.items()}

@@ -27,6 +27,7 @@ from daibiao.papers.reports.facts.material import (
     save_story,
     state_facts,
 )
+from daibiao.papers.reports.facts.noted_stories import set_parts, story_of
 from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY, ReportScope
 from daibiao.papers.reports.facts.store import (
@@ -39,7 +40,7 @@ from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.stories.achievements import is_only_answered
 from daibiao.papers.reports.stories.sources import StorySource, is_result_in_doubt
-from daibiao.papers.reports.stories.story import WHOLE, Story, set_parts, story_of
+from daibiao.papers.reports.stories.story import WHOLE, Story
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import paper_recipe
 from daibiao.papers.reports.writing.sentences.catalogue import subjects

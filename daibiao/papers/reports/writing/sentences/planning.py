@@ -8,7 +8,7 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.recipe import ParagraphLength, ParagraphRecipe, Readership
 from daibiao.papers.reports.drafts.sentences import Pieces, chips_of
-from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.kinds import KINDS, MATTERS
 from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.scope import DEPUTY
 from daibiao.papers.reports.facts.selection import day_of, rank_by_story
@@ -19,7 +19,7 @@ from daibiao.papers.reports.facts.store import (
     ReportFacts,
     valid_citation,
 )
-from daibiao.papers.reports.stories.story import INSPECTIONS, MATTERS, WHOLE
+from daibiao.papers.reports.stories.story import WHOLE
 from daibiao.papers.reports.writing.sentences.catalogue import (
     SentencePattern,
     covered_by,
@@ -422,7 +422,7 @@ class _Planner:
         if (note := self.facts.notes.get(address)) is None:
             return
         patterns = subjects()[STORY].sentences
-        for name in ("findings" if note.book == INSPECTIONS else "course", "result"):
+        for name in ("findings" if note.book == "inspections" else "course", "result"):
             if pieces := self.render(patterns[name], CitableRecord(NOTE, note), turn):
                 yield PlannedSentence(f"{subject}.{chips_of(pieces)[0].code}", (*opening, *pieces))
                 opening = ()

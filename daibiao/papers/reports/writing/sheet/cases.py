@@ -1,16 +1,14 @@
-"""Split a record's line into what goes to a model unasked, and what only if the clerk chooses it.
+"""Split a record's line into what a chat model gets unasked, and what needs the clerk's consent.
 
-Values go as they are, and so do the titles of public things. All other words of a record are its
-case, and so is a title that has a possible name or may be about one person. Each detail declares
-which it is (`facts/details.py`). What a closed matter's remark says was done goes unasked too, with
-its title, if neither may be about a person, and so does the result in the remark of public work.
+Each detail declares which it is (`DetailPrivacy`). Values and the titles of public things are sent.
+Free text needs consent, and so does a title that has a possible name or may be about one person.
+A result that a remark states is sent too, with its title, if neither may be about a person.
 """
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from hashlib import sha256
-from typing import Any
 
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.private_matters import is_private_matter
@@ -18,28 +16,23 @@ from daibiao.papers.reports.check_results import DIGEST_LENGTH
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.facts import phrases
 from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.cleared_news import (
-    ClearedNews,
-    MaskingChoices,
-    tells_of_need,
-)
-from daibiao.papers.reports.facts.details import RESULT, QuotingKind
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, MaskingChoices
+from daibiao.papers.reports.facts.details import RESULT, DetailPrivacy
 from daibiao.papers.reports.facts.fact_book import FactBook, RecordClauses, is_item_key
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.store import NOTE, CitableRecord, quoting_of
+from daibiao.papers.reports.facts.kinds import KINDS, MATTERS, wording_of
+from daibiao.papers.reports.facts.store import NOTE, CitableRecord, privacy_of
 from daibiao.papers.reports.models import RecordNote
 from daibiao.papers.reports.stories.repeats import RepeatFinder
 from daibiao.papers.reports.stories.sources import result_in_remark
-from daibiao.papers.reports.stories.story import MATTERS, UNSEEN, WHOLE
+from daibiao.papers.reports.stories.story import UNSEEN, WHOLE
 from daibiao.records.activities.models.activities import ActivityKind
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.models import Opinion
 
 # The registers whose story is taken from the words of the people concerned.
-_TOLD_FROM_RECORD = frozenset(
+_WITH_PERSONAL_STORIES = frozenset(
     kind.register_slug for kind in KINDS.values() if "story_problem" in kind.details
 )
-_ACTIVITIES = "activities"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,15 +69,10 @@ def is_written_for_papers(note: RecordNote) -> bool:
     register = BY_SLUG.get(note.book)
     if register is None or register.personal_data is PersonalData.HOUSEHOLD:
         return False
-    return note.book not in _TOLD_FROM_RECORD and UNSEEN not in note.verdicts.values()
+    return note.book not in _WITH_PERSONAL_STORIES and UNSEEN not in note.verdicts.values()
 
 
-def is_visit(activity: Any) -> bool:
-    """Whether an activity went to people's homes, so that its title and place may tell whose."""
-    return activity.kind == ActivityKind.VISIT or tells_of_need(activity.event.title)
-
-
-class QuotedLines:
+class OutgoingLines:
     """Describes one paper's records for a chat model, separating public from personal text.
 
     `with_names` collects, by record, the texts in which a possible name was found.
@@ -95,7 +83,7 @@ class QuotedLines:
         self.with_names: dict[tuple[str, int], dict[str, ClearedNews]] = {}
         self._cases: dict[str, OutgoingCase | None] = {}
         self._public: dict[CitableRecord, RecordClauses] = {}
-        self._topics: dict[CitableRecord, set[str]] = {}  # what its public clauses lack as a topic
+        self._topics: dict[CitableRecord, set[str]] = {}  # the personal titles that were left out
 
     def brief(self, record: CitableRecord, said: str = "", key: str = "") -> str:
         """Return a record's description without its personal text; "" if nothing is left.
@@ -105,7 +93,7 @@ class QuotedLines:
         clauses = self._public_clauses(record)
         if _is_told_by_item(record, key):
             return str(replace(clauses, before=()))
-        if topics := {one for one in self._topics.get(record, ()) if _core_of(one) in said}:
+        if topics := {topic for topic in self._topics.get(record, ()) if _core_of(topic) in said}:
             clauses = self._unasked_clauses(record, topics)
         has_subject = not clauses.before or clauses.before[0]
         if not has_subject and self._book.clauses(record).before[0]:
@@ -125,18 +113,18 @@ class QuotedLines:
         whole = self._book.clauses(record, partial(self._masked, record))
         if not is_read:
             whole = replace(whole, story=self.mask(record, whole.story))
-        doubted = self._book.held_words(record)
+        withheld = self._book.held_words(record)
         if _is_told_by_item(record, key):
             whole = replace(whole, before=())
         told = _not_in(public, whole)
-        masked = self.mask(record, doubted)
+        masked = self.mask(record, withheld)
         words = "。".join(filter(None, [told, masked]))
         if not words:
             return None
         warning = ""
-        if is_private_matter(f"{told}。{doubted}"):
+        if is_private_matter(f"{told}。{withheld}"):
             warning = "可能是个人或家庭的私事"
-        elif masked != doubted or words.count("某某") > f"{original}{doubted}".count("某某"):
+        elif masked != withheld or words.count("某某") > f"{original}{withheld}".count("某某"):
             warning = "写有姓名或号码，已遮去"
         elif self._is_visit(record):
             warning = "走访慰问，请看有没有写到哪一户"
@@ -147,7 +135,7 @@ class QuotedLines:
             words=words,
             text=self._with_town(record, text),
             warning=warning,
-            is_told=bool(told) and not (doubted or warning),
+            is_told=bool(told) and not (withheld or warning),
             is_confirmed=is_read and not masked and self._is_starred_story(record, whole),
             lacks_result=record.address[0] in MATTERS
             and facts.is_shown_done(record)
@@ -187,20 +175,19 @@ class QuotedLines:
             self.with_names.setdefault(record.address, {})[words] = cleared
         return cleared.mask(words)
 
-    def quoting(self, record: CitableRecord | None, chip: Chip) -> QuotingKind:
+    def privacy(self, record: CitableRecord | None, chip: Chip) -> DetailPrivacy:
         """Return a quoted detail's privacy class; a home visit's titles count as personal."""
-        quoting = quoting_of(chip.code)
-        is_typed = quoting is QuotingKind.TITLE and chip.text != ActivityKind.VISIT.label
+        privacy = privacy_of(chip.code)
+        is_typed = privacy is DetailPrivacy.PUBLIC_TITLE and chip.text != ActivityKind.VISIT.label
         if is_typed and record and self._is_visit(record):
-            return quoting if chip.text in self._facts.public_names else QuotingKind.TOPIC
-        return quoting
+            return (
+                privacy if chip.text in self._facts.public_names else DetailPrivacy.PERSONAL_TITLE
+            )
+        return privacy
 
     def _is_visit(self, record: CitableRecord) -> bool:
-        return (
-            record.address[0] == _ACTIVITIES
-            and hasattr(record.row, "event")
-            and is_visit(record.row)
-        )
+        is_home_visit = wording_of(KINDS[record.kind].register_slug).is_home_visit
+        return is_home_visit is not None and is_home_visit(record.row)
 
     def _public_clauses(self, record: CitableRecord) -> RecordClauses:
         if record not in self._public:
@@ -217,7 +204,7 @@ class QuotedLines:
         result = result_in_remark(record.row, self._facts.scope.cut_off)
         if not result or story["result"] != result or story[WHOLE] or story.is_answer:
             return ""
-        is_public = all(self.is_public_title(one, record) for one in (result, title) if one)
+        is_public = all(self.is_public_title(text, record) for text in (result, title) if text)
         return result if is_public else ""
 
     def _unasked_clauses(self, record: CitableRecord, topics: Collection[str]) -> RecordClauses:
@@ -231,20 +218,20 @@ class QuotedLines:
         return replace(clauses, story=result and f"结果：{result}")
 
     def _if_public(self, record: CitableRecord, topics: Collection[str], chip: Chip) -> Chip | None:
-        quoting = self.quoting(record, chip)
+        privacy = self.privacy(record, chip)
         if chip.code == Citation(record.kind, RESULT, self._facts.key(record)).code:
-            quoting = quoting if self._is_visit(record) else QuotingKind.TITLE
-        if quoting is QuotingKind.CASE:
+            privacy = privacy if self._is_visit(record) else DetailPrivacy.PUBLIC_TITLE
+        if privacy is DetailPrivacy.FREE_TEXT:
             return None
-        if quoting is not QuotingKind.VALUE and not self.is_public_title(chip.text, record):
+        if privacy is not DetailPrivacy.VALUE and not self.is_public_title(chip.text, record):
             return None
-        if quoting is QuotingKind.TOPIC and chip.text not in topics:
+        if privacy is DetailPrivacy.PERSONAL_TITLE and chip.text not in topics:
             self._topics.setdefault(record, set()).add(chip.text)
             return None
         return self._masked(record, chip)
 
     def _masked(self, record: CitableRecord, chip: Chip) -> Chip | None:
-        if quoting_of(chip.code) is QuotingKind.VALUE:
+        if privacy_of(chip.code) is DetailPrivacy.VALUE:
             return chip
         if self._book.exposes(chip.text):  # it is among the record's held words
             return None

@@ -1,6 +1,6 @@
 """Collect the personal texts of the records, to recognise them where somebody has retyped them.
 
-A chip says which record it quotes. A typed sentence, an instruction or an outside paper does not.
+Unlike a linked value, a typed sentence or an outside paper does not say which record it quotes.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,17 +11,17 @@ from django.db.models import QuerySet
 
 from daibiao.core.registers.town_texts import township_path
 from daibiao.lib.private_matters import is_private_matter
-from daibiao.papers.reports.facts.contents import contents
-from daibiao.papers.reports.facts.details import QuotingKind
+from daibiao.papers.reports.facts.details import DetailPrivacy
 from daibiao.papers.reports.facts.fact_book import FactBook
-from daibiao.papers.reports.facts.kinds import KINDS
-from daibiao.papers.reports.facts.matters import WORDINGS
+from daibiao.papers.reports.facts.kinds import KINDS, MATTERS, WORDED_KINDS, wording_of
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.stories.repeats import COPY, QUOTATION, RepeatFinder
-from daibiao.papers.reports.stories.story import COLUMNS, MATTERS
-from daibiao.papers.reports.writing.sheet.cases import is_visit, is_written_for_papers
+from daibiao.papers.reports.stories.story import COLUMNS
+from daibiao.papers.reports.writing.sheet.cases import is_written_for_papers
 from daibiao.records.catalogue.personal_texts import texts_of_tables
 from daibiao.records.matters.models import Opinion, Suggestion
+
+_TITLES = frozenset({DetailPrivacy.PUBLIC_TITLE, DetailPrivacy.PERSONAL_TITLE})
 
 
 def held_texts(book: FactBook) -> RepeatFinder:
@@ -32,10 +32,10 @@ def held_texts(book: FactBook) -> RepeatFinder:
     """
     facts, held = book.facts, RepeatFinder()
     towns = [*facts.scope.towns.values_list("pk", flat=True)]
-    for one in texts_of_tables():
-        rows = one.table._default_manager.filter(**{f"{township_path(one.table)}__in": towns})
-        held.add(_texts(rows, one.personal), QUOTATION)
-        held.add(filter(is_private_matter, set(_texts(rows, one.other))), COPY)
+    for texts in texts_of_tables():
+        rows = texts.table._default_manager.filter(**{f"{township_path(texts.table)}__in": towns})
+        held.add(_texts(rows, texts.personal), QUOTATION)
+        held.add(filter(is_private_matter, set(_texts(rows, texts.other))), COPY)
     # A result is meant for papers, although the answer to a resident says it too.
     opinions = Opinion.objects.filter(township__in=towns)
     results = set(_texts(opinions.filter(secret=False), ["outcome_line"]))
@@ -50,24 +50,27 @@ def held_texts(book: FactBook) -> RepeatFinder:
             held.add(parts.values(), QUOTATION)
         if note.material:
             news = book.news_of(note)
-            held.add((one.text for one in news.sentences if one.is_held), QUOTATION)
+            held.add((sentence.text for sentence in news.sentences if sentence.is_held), QUOTATION)
             held.add_phrases(name.text for name in news.names if name.is_held)
     return held
 
 
 def visit_titles(facts: ReportFacts) -> set[str]:
     """Return the titles of the period's visits to people in need."""
-    activities = facts.rows("activity").prefetch_related(None).select_related("event")
-    return {activity.event.title for activity in activities if is_visit(activity)}
+    return {
+        row.event.title
+        for name in WORDED_KINDS
+        if (is_home_visit := wording_of(KINDS[name].register_slug).is_home_visit)
+        for row in facts.rows(name).prefetch_related(None).select_related("event")
+        if is_home_visit(row)
+    }
 
 
 def declared_titles(facts: ReportFacts) -> Iterator[str]:
     """Yield the period's titles and topics that a fact may quote."""
-    for name in (*WORDINGS, *contents().lines):
-        details = (one for one in KINDS[name].details.values() if one.path)
-        paths = {
-            one.path for one in details if one.quoting in {QuotingKind.TITLE, QuotingKind.TOPIC}
-        }
+    for name in WORDED_KINDS:
+        details = (detail for detail in KINDS[name].details.values() if detail.path)
+        paths = {detail.path for detail in details if detail.privacy in _TITLES}
         yield from _texts(facts.rows(name).prefetch_related(None), [*paths])
 
 

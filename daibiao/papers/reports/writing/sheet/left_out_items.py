@@ -6,7 +6,8 @@ An item changes its key when it is recorded, and when its event moves to another
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.papers.reports.facts.fact_book import NEWS, FactBook
+from daibiao.papers.reports.facts.citations import NEWS
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.store import NOTE, CitableRecord
 from daibiao.papers.reports.writing.sheet.entries import FactSheetEntry
 

@@ -1,8 +1,8 @@
-"""The one gate: say whether and how a fact or a sentence leaves the office for a model.
+"""Remove what must stay in the office from every fact and sentence that is sent to a chat model.
 
-A fact's `text` is what the office checks against, and never what is sent. `cases.py` splits it, and
-its case leaves only if the clerk has chosen it. A sentence leaves without what its facts hold back,
-and without the names and private matters that a news item would lose (`cleared_news.py`).
+A fact's `text` is for checks inside the office, and is never sent as it is. `cases.py` separates
+its personal text, which is sent only if the clerk has chosen it. A sentence is sent without that
+text, and without names and private matters (`facts/cleared_news.py`).
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -16,20 +16,20 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text, 
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
-from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.citations import NEWS, WHOLE, Citation
 from daibiao.papers.reports.facts.cleared_news import ClearedNews, without_numbers
 from daibiao.papers.reports.facts.contents import contents
-from daibiao.papers.reports.facts.details import QuotingKind
-from daibiao.papers.reports.facts.fact_book import NEWS, WHOLE, FactBook, is_item_key
+from daibiao.papers.reports.facts.details import DetailPrivacy
+from daibiao.papers.reports.facts.fact_book import FactBook, is_item_key
 from daibiao.papers.reports.facts.period_facts import recorded_values
-from daibiao.papers.reports.facts.store import STATED, CitableRecord, quoting_of
+from daibiao.papers.reports.facts.store import STATED, CitableRecord, privacy_of
 from daibiao.papers.reports.stories.repeats import (
     COPY,
     QUOTATION,
     RepeatFinder,
     merge_spans,
 )
-from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, QuotedLines
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, OutgoingLines
 from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
 from daibiao.papers.reports.writing.sheet.held_texts import (
     declared_titles,
@@ -63,7 +63,7 @@ class OutgoingFilter:
         draft: Draft | None = None,
         notes: Sequence[MarginNote] = (),
     ) -> None:
-        self.book, self.lines = book, QuotedLines(book)
+        self.book, self.lines = book, OutgoingLines(book)
         self._has_sheet, self._entries = entries is not None, [*(entries or ())]
         self._also_chosen = {*map(_record_key, also_chosen)}
         self._draft, self._notes = draft or Draft(()), notes
@@ -259,17 +259,17 @@ class OutgoingFilter:
         It checks the text as it was quoted, whatever the record says today.
         """
         facts = self.book.facts
-        if quoting_of(chip.code) is QuotingKind.VALUE or chip.text in facts.public_names:
+        if privacy_of(chip.code) is DetailPrivacy.VALUE or chip.text in facts.public_names:
             return []
         record, fact = self.book.record_of(chip.code), self.book.fact(chip.code)
-        quoting = self.lines.quoting(record, chip)
+        privacy = self.lines.privacy(record, chip)
         if fact and self.is_unticked(fact.key) and not fact.total:
             return [(0, len(chip.text))]
         if chip.code.startswith(f"record.{STATED}."):  # the clerk wrote it for this paper
             return []
         is_current = facts.current_words([chip.code]).get(chip.code) == chip.text
         if (
-            quoting is QuotingKind.TITLE
+            privacy is DetailPrivacy.PUBLIC_TITLE
             and is_current
             and self.lines.is_public_title(chip.text, record)
         ):

@@ -1,7 +1,7 @@
-"""An earlier report that goes into a request for its headings, its voice and its tasks.
+"""Prepare an earlier report that a chat model gets as an example of headings, style and tasks.
 
-It passes the same gate as a news item. It gets no number among the facts, so that last year's
-values can never prove this year's.
+It is masked as a news item is. It gets no number among the facts, so that last year's values can
+never prove this year's.
 """
 
 from collections.abc import Mapping

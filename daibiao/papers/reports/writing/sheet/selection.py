@@ -7,10 +7,11 @@ from itertools import chain, islice
 
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.facts.citations import NEWS, WHOLE
 from daibiao.papers.reports.facts.contents import SheetSection, contents
 from daibiao.papers.reports.facts.counted_facts import can_be_read_aloud, with_parts
-from daibiao.papers.reports.facts.fact_book import NEWS, WHOLE, FactBook
-from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.fact_book import FactBook
+from daibiao.papers.reports.facts.kinds import KINDS, wording_of
 from daibiao.papers.reports.facts.period_facts import unrecorded_items
 from daibiao.papers.reports.facts.selection import day_of, rank_by_story
 from daibiao.papers.reports.facts.store import STATED, CitableRecord
@@ -84,7 +85,7 @@ def _sections_of(form: PaperOutline) -> list[SheetSection]:
 
 def _within_room(offers: list[OfferedFact]) -> list[OfferedFact]:
     taken, room = set(), MAX_SHEET_CHARS
-    for offer in sorted(offers, key=lambda one: one.weight):
+    for offer in sorted(offers, key=lambda offer: offer.weight):
         size = len(offer.fact.text) + CHARS_OF_A_NUMBER
         if offer.weight is FactPriority.NEEDED or (
             offer.weight < FactPriority.OFFERED and size <= room
@@ -121,7 +122,7 @@ class _Chooser:
             if not fact.total:
                 yield OfferedFact(BASICS, fact, FactPriority.NEEDED)
         if form.scope == "event" and scope.register_slug:
-            kinds = (k for k in contents().lines if KINDS[k].register_slug == scope.register_slug)
+            kinds = wording_of(scope.register_slug).worded_kinds
             records = [record for kind in kinds for record in facts.candidates(kind)]
             yield from self._offers(THE_EVENT, records[:1], FactPriority.NEEDED)
 
