@@ -39,15 +39,15 @@ def borrowed_rows(report: Report, review: DraftReview) -> list[BorrowedRow]:
         return []
     facts = recent_facts(ReportScope.of_report(report))
     remarks = {remark.finding: remark for remark in review.borrowed}
-    undecided = (one for one in borrowed_in(report, facts) if one.finding in remarks)
+    undecided = (borrowed for borrowed in borrowed_in(report, facts) if borrowed.finding in remarks)
     rows = []
-    for sentence, group in groupby(undecided, key=lambda one: one.sentence):
+    for sentence, group in groupby(undecided, key=lambda borrowed: borrowed.sentence):
         found = [*group]
         row = BorrowedRow(
             sentence.start,
-            tuple(remarks[one.finding] for one in found),
+            tuple(remarks[borrowed.finding] for borrowed in found),
             tuple(alternatives_for(found, review.draft, facts)),
-            any(one.is_out_of_date for one in found),
+            any(borrowed.is_out_of_date for borrowed in found),
         )
         rows.append(row)
     return rows
@@ -58,8 +58,8 @@ def take_alternative(*, report: Report, choice: str, by: Author) -> None:
     report.must_be_written_by(by)
     with snapshot():
         rows = borrowed_rows(report, table_of(report).review)
-    offered = (one for row in rows for one in row.alternatives)
-    if (chosen := next((one for one in offered if one.key == choice), None)) is None:
+    offered = (fix for row in rows for fix in row.alternatives)
+    if (chosen := next((fix for fix in offered if fix.key == choice), None)) is None:
         raise RowGone
     did = "删去沿用的话" if chosen.is_deletion else "把沿用的话换成自己的"
     write_keeping_links(report, report.version, chosen.draft, by, did)

@@ -106,8 +106,8 @@ def _tell_parts(whole: Fact, by_key: Mapping[str, Fact]) -> Iterator[str]:
         return
     main, small = ([by_key[k] for k in keys if k in by_key] for keys in (parts.main, parts.small))
     period = whole.text[whole.text.rindex("（") :]
-    clauses, rest = ([fact.text.removesuffix(period) for fact in one] for one in (main, small))
-    told, left = (sum(f.total.value for f in one if f.total) for one in (main, small))
+    clauses, rest = ([fact.text.removesuffix(period) for fact in group] for group in (main, small))
+    told, left = (sum(f.total.value for f in group if f.total) for group in (main, small))
     if main and len(small) > 1 and told + left == whole.total.value:
         rest = [f"其余{format_number(left)}{whole.total.unit}（{'；'.join(rest)}）"]
     if clauses or rest:

@@ -1,4 +1,4 @@
-"""The words in which a paper speaks of its place and time: `{$place}`, `{$since}` and so on."""
+"""Give the words for a paper's place and period, which fill `{$place}`, `{$since}` and so on."""
 
 from datetime import date, timedelta
 

@@ -32,7 +32,9 @@ def keep_words(*, report: Report, identities: Collection[str], by: Author) -> No
     draft = review.draft
     for remark in reversed(review.heeded):
         marked = remark.finding
-        if remark.unmarked and any(marked.start <= one.finding.start < marked.end for one in kept):
+        if remark.unmarked and any(
+            marked.start <= answer.finding.start < marked.end for answer in kept
+        ):
             draft = remove_marks(draft, marked) or draft
     with transaction.atomic():
         if draft != review.draft:
@@ -46,7 +48,9 @@ def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
     """Store on a report and its template whether another office wrote that. Raises NotAllowed."""
     source = PaperSource.load(report.source)
     templates = Template.with_deleted.filter(township=report.township_id or 0)
-    template = next((one for one in templates if digest_of(one.text) == source.template), None)
+    template = next(
+        (stored for stored in templates if digest_of(stored.text) == source.template), None
+    )
     if template is None or source.is_borrowed == is_borrowed:
         return
     set_template_borrowed(template=template, is_borrowed=is_borrowed, by=by)

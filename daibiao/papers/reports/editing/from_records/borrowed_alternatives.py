@@ -69,49 +69,53 @@ def alternatives_for(
     """Return the fixes for one sentence's words copied from another paper, smallest first."""
     sentence, layout = found[0].sentence, PaperLayout(draft)
     offered: list[SentenceAlternative] = []
-    for one in found:
+    for borrowed in found:
         with suppress(CutsAChip):
-            offered += _own_words(one, draft, facts, is_review=layout.is_review(sentence))
+            offered += _own_words(borrowed, draft, facts, is_review=layout.is_review(sentence))
         with suppress(CutsAChip):
-            offered += _without_clause(one, draft)
+            offered += _without_clause(borrowed, draft)
     if layout.is_prose(sentence):
         if any(
-            one.particular.kind not in {ParticularKind.COUNTY, ParticularKind.TERM} for one in found
+            borrowed.particular.kind not in {ParticularKind.COUNTY, ParticularKind.TERM}
+            for borrowed in found
         ):
             offered += _own_sentence(sentence, draft, facts, is_plan=layout.is_plan(sentence))
         offered.append(
             SentenceAlternative("删去这一句", "", _without(draft, sentence), is_deletion=True)
         )
         named = (
-            one
-            for one in found
-            if one.particular.kind in {ParticularKind.NAME, ParticularKind.CAMPAIGN}
+            borrowed
+            for borrowed in found
+            if borrowed.particular.kind in {ParticularKind.NAME, ParticularKind.CAMPAIGN}
         )
-        if later := {s for one in named for s in one.later if layout.is_prose(s)}:
-            last_first = sorted({sentence, *later}, key=lambda one: -one.start)
+        if later := {s for borrowed in named for s in borrowed.later if layout.is_prose(s)}:
+            last_first = sorted({sentence, *later}, key=lambda other: -other.start)
             label, shorter = f"连同后面{len(later)}句都删去", reduce(_without, last_first, draft)
             offered.append(SentenceAlternative(label, "", shorter, is_deletion=True))
-    asked = " ".join(one.quote for one in found)
-    return [*{one.draft: replace(one, asked=asked) for one in offered}.values()]
+    asked = " ".join(borrowed.quote for borrowed in found)
+    return [*{fix.draft: replace(fix, asked=asked) for fix in offered}.values()]
 
 
 def _own_words(
-    one: BorrowedWords, draft: Draft, facts: ReportFacts, *, is_review: bool
+    borrowed: BorrowedWords, draft: Draft, facts: ReportFacts, *, is_review: bool
 ) -> Iterator[SentenceAlternative]:
     """Yield the fix, if any, that replaces copied words with this town's own.
 
     A list is replaced in place; a county, a term of office or a town wherever it is named.
     """
-    kind, start, end = one.particular.kind, one.particular.start, one.particular.end
+    kind, start, end = borrowed.particular.kind, borrowed.particular.start, borrowed.particular.end
     records, town = TownRecords.of(facts), facts.scope.town
     if kind is ParticularKind.LIST and is_review:
-        around = draft.text[end : one.sentence.end], draft.text[one.sentence.start : start]
+        around = (
+            draft.text[end : borrowed.sentence.end],
+            draft.text[borrowed.sentence.start : start],
+        )
         if pieces := _own_list(around, facts):
             yield SentenceAlternative(
                 "换成自己的", plain_text(pieces), draft.changed(start, end, pieces)
             )
         return
-    old, new = one.quote, ""
+    old, new = borrowed.quote, ""
     if kind is ParticularKind.COUNTY:
         old, new = old[:3], f"{records.county_kind}人大"
     elif kind is ParticularKind.TERM:
@@ -126,7 +130,7 @@ def _own_words(
         return
     piece: Piece = chip(TOWN_FIGURE, new) if town and new == town.name else new
     places = [m.span() for m in re.finditer(f"(?<![{ONE_TO_TEN}、]){old}", draft.text)]
-    asked = (one.sentence, *one.later)
+    asked = (borrowed.sentence, *borrowed.later)
     for first, last in reversed(places):
         if kind is ParticularKind.PLACE or any(
             sentence.start <= first < sentence.end for sentence in asked
@@ -152,9 +156,9 @@ def _own_list(around: Sequence[str], facts: ReportFacts) -> list[Piece]:
     return pieces[1:]
 
 
-def _without_clause(one: BorrowedWords, draft: Draft) -> Iterator[SentenceAlternative]:
+def _without_clause(borrowed: BorrowedWords, draft: Draft) -> Iterator[SentenceAlternative]:
     """Yield the fix that deletes only the clause with the copied words, if that is safe."""
-    sentence, at = one.sentence, one.particular
+    sentence, at = borrowed.sentence, borrowed.particular
     text = draft.text.replace(MARK, MARK.replace("，", " "))  # the mark is no two clauses
     label = _LABEL.match(text, sentence.start)
     first = label.end() if label else sentence.start
@@ -199,8 +203,8 @@ def _own_sentence(
         if subject.proposal == is_plan and key not in {OPENING, SHORTCOMINGS}
     }
     key = max(mentions, key=mentions.__getitem__)
-    others = (one for one in draft.chips if not sentence.start <= one.start < sentence.end)
-    said = figures_of(one.chip for one in others)
+    others = (placed for placed in draft.chips if not sentence.start <= placed.start < sentence.end)
+    said = figures_of(placed.chip for placed in others)
     recipe = new_recipe([key], ParagraphLength.SHORT).changed(has_lead=False, is_embedded=True)
     for new in plan_sentences(recipe, facts) if mentions[key] else ():
         words = plain_text(new.pieces)

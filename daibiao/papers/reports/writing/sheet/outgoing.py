@@ -108,14 +108,14 @@ class OutgoingFilter:
         text, case = self._word(fact, with_case=with_case, said=paper), self.case(fact)
         if text and case and not (with_case or case.warning):
             held = _numbers_in(case.words, self.book.facts.scope.year)
-            numbers = [one for one in held if one not in text]
+            numbers = [value for value in held if value not in text]
             text += f"。没有发出的文字里有这些数：{'、'.join(numbers)}" if numbers else ""
         return self._with_values(fact, text) if text else None
 
     def _with_values(self, fact: Fact, text: str) -> str:
         record = self._record_of(fact)
         recorded = recorded_values(record, self.book) if record else ()
-        values = [one for one in recorded if one in fact.columns]
+        values = [value for value in recorded if value in fact.columns]
         return f"{text}（{'，'.join(values)}）" if values else text
 
     def text_of(self, fact: Fact) -> str:
@@ -188,7 +188,7 @@ class OutgoingFilter:
 
     def doubtful_names(self, text: str) -> set[str]:
         """Return the possible names in the text or draft that the clerk has not unmasked."""
-        return {one.text for one in (*self._paper.names, *self._read(text).names) if one.is_held}
+        return {name.text for name in (*self._paper.names, *self._read(text).names) if name.is_held}
 
     def held_spans(self, text: str) -> list[Span]:
         """Return where the text has words of a record that may not leave, or a private matter."""
@@ -197,7 +197,7 @@ class OutgoingFilter:
 
     def _private_clauses(self, text: str) -> Iterator[Span]:
         """Yield the spans of private clauses; a sentence on one household is private in full."""
-        for sentence in (one for one in self._read(text).sentences if one.is_held):
+        for sentence in (sentence for sentence in self._read(text).sentences if sentence.is_held):
             words, at = sentence.text, self._read(text).original.find(sentence.text)
             names = self.doubtful_names(text)
             is_of_household = not is_private_matter(words) or any(name in words for name in names)
@@ -326,8 +326,8 @@ def _numbers_in(words: str, year: int) -> list[str]:
     """Return each amount that has a unit, as it is written; dates are skipped."""
     text = without_numbers(words)
     text = blanked(text, [(time.start, time.end) for time in find_time_mentions(text, year)])
-    amounts = (one for one in find_amounts(text) if one.unit and not one.is_in_words)
-    return [*dict.fromkeys(text[one.start : one.end] for one in amounts)]
+    amounts = (amount for amount in find_amounts(text) if amount.unit and not amount.is_in_words)
+    return [*dict.fromkeys(text[amount.start : amount.end] for amount in amounts)]
 
 
 def _left_out(text: str, spans: Iterable[Span]) -> str:
