@@ -15,6 +15,7 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.date_ranges import is_year_only
 from daibiao.lib.date_text import format_day
 from daibiao.papers.reports.facts import queries
+from daibiao.papers.reports.facts.citations import COUNT
 from daibiao.papers.reports.facts.details import RecordDetail, event_day, value_at
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.values import format_number
@@ -79,6 +80,9 @@ def _register_columns(kind: SubjectKind) -> Iterator[tuple[str, OwnColumn]]:
     for column in BY_SLUG[kind.register_slug].columns:
         if not (column.field in _NOT_FOR_PAPERS or column.import_hints.import_only):
             name = column.field.removeprefix("person__")
+            name = (
+                "size" if name == COUNT else name
+            )  # a citation's own word for a number of records
             labels = (column.heading, *column.aliases, *_MORE_LABELS.get(name, ()))
             write = partial(_write_column, kind, column)
             yield name, OwnColumn(labels, write, column.kind in _NAMES_PEOPLE, column.restricted)

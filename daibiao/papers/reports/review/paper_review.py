@@ -27,9 +27,11 @@ from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding
 from daibiao.papers.reports.drafts.margin_notes import NoteKind
 from daibiao.papers.reports.drafts.note_findings import comment_remarks, sentence_remark
 from daibiao.papers.reports.drafts.open_places import OpenPlace, open_places, place_at
+from daibiao.papers.reports.drafts.sections import outlook_start
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, is_generated, sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
+from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import LinkAuthor
@@ -48,8 +50,6 @@ from daibiao.papers.reports.scopes.paragraph_scope import scopes_of
 from daibiao.papers.reports.uploads.renewing.last_years import remaining_mark_findings
 from daibiao.papers.reports.uploads.renewing.redundant_findings import drop_redundant_findings
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
-from daibiao.papers.reports.writing.outlines.sections import outlook_start
-from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.text.proofreading.language_model.cache import TyposByParagraph
 from daibiao.text.prose.document import parse
 

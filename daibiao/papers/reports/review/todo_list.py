@@ -15,12 +15,12 @@ from daibiao.papers.reports.check_results import (
 from daibiao.papers.reports.drafts.chip_values import ShownChip
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.findings import BORROWED, DraftFinding
+from daibiao.papers.reports.drafts.sections import is_prose
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.unseen_cases import UnseenCase
 from daibiao.papers.reports.review.value_rows import ValueRow, ValueState
-from daibiao.papers.reports.writing.outlines.sections import is_prose
 from daibiao.text.proofreading.rule import Level as FindingLevel
 
 Span = tuple[int, int]

@@ -5,10 +5,11 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.borrowed_sentences import borrowed_rows, take_alternative
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.filling.borrowed_rows import borrowed_rows, keep_words, take_alternative
+from daibiao.papers.reports.filling.borrowed_answers import keep_words
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import KeptFinding, Report

@@ -1,8 +1,8 @@
-"""The one gate: say whether and how a fact or a sentence leaves the office for a model.
+"""Remove what must stay in the office from every fact and sentence that is sent to a chat model.
 
-A fact's `text` is what the office checks against, and never what is sent. `cases.py` splits it, and
-its case leaves only if the clerk has chosen it. A sentence leaves without what its facts hold back,
-and without the names and private matters that a news item would lose (`cleared_news.py`).
+A fact's `text` is for checks inside the office, and is never sent as it is. `cases.py` separates
+its personal text, which is sent only if the clerk has chosen it. A sentence is sent without that
+text, and without names and private matters (`facts/cleared_news.py`).
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -16,26 +16,26 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text, 
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
-from daibiao.papers.reports.facts.citations import Citation
-from daibiao.papers.reports.facts.details import QuotingKind
-from daibiao.papers.reports.facts.store import STATED, CitableRecord, quoting_of
+from daibiao.papers.reports.facts.citations import NEWS, WHOLE, Citation
+from daibiao.papers.reports.facts.cleared_news import ClearedNews, without_numbers
+from daibiao.papers.reports.facts.contents import contents
+from daibiao.papers.reports.facts.details import DetailPrivacy
+from daibiao.papers.reports.facts.fact_book import FactBook, is_item_key
+from daibiao.papers.reports.facts.period_facts import recorded_values
+from daibiao.papers.reports.facts.store import STATED, CitableRecord, privacy_of
 from daibiao.papers.reports.stories.repeats import (
     COPY,
     QUOTATION,
     RepeatFinder,
     merge_spans,
 )
-from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, QuotedLines
-from daibiao.papers.reports.writing.sheet.cleared_news import ClearedNews, without_numbers
-from daibiao.papers.reports.writing.sheet.contents import contents
+from daibiao.papers.reports.writing.sheet.cases import OutgoingCase, OutgoingLines
 from daibiao.papers.reports.writing.sheet.entries import DECLINED, FactSheetEntry
-from daibiao.papers.reports.writing.sheet.fact_book import NEWS, WHOLE, FactBook, is_item_key
 from daibiao.papers.reports.writing.sheet.held_texts import (
     declared_titles,
     held_texts,
     visit_titles,
 )
-from daibiao.papers.reports.writing.sheet.period_facts import recorded_values
 from daibiao.text.prose.clauses import blanked
 from daibiao.text.prose.name_tagger.names import load_weights
 from daibiao.text.prose.quantities.amounts import find_amounts
@@ -63,7 +63,7 @@ class OutgoingFilter:
         draft: Draft | None = None,
         notes: Sequence[MarginNote] = (),
     ) -> None:
-        self.book, self.lines = book, QuotedLines(book)
+        self.book, self.lines = book, OutgoingLines(book)
         self._has_sheet, self._entries = entries is not None, [*(entries or ())]
         self._also_chosen = {*map(_record_key, also_chosen)}
         self._draft, self._notes = draft or Draft(()), notes
@@ -108,14 +108,14 @@ class OutgoingFilter:
         text, case = self._word(fact, with_case=with_case, said=paper), self.case(fact)
         if text and case and not (with_case or case.warning):
             held = _numbers_in(case.words, self.book.facts.scope.year)
-            numbers = [one for one in held if one not in text]
+            numbers = [value for value in held if value not in text]
             text += f"。没有发出的文字里有这些数：{'、'.join(numbers)}" if numbers else ""
         return self._with_values(fact, text) if text else None
 
     def _with_values(self, fact: Fact, text: str) -> str:
         record = self._record_of(fact)
         recorded = recorded_values(record, self.book) if record else ()
-        values = [one for one in recorded if one in fact.columns]
+        values = [value for value in recorded if value in fact.columns]
         return f"{text}（{'，'.join(values)}）" if values else text
 
     def text_of(self, fact: Fact) -> str:
@@ -188,7 +188,7 @@ class OutgoingFilter:
 
     def doubtful_names(self, text: str) -> set[str]:
         """Return the possible names in the text or draft that the clerk has not unmasked."""
-        return {one.text for one in (*self._paper.names, *self._read(text).names) if one.is_held}
+        return {name.text for name in (*self._paper.names, *self._read(text).names) if name.is_held}
 
     def held_spans(self, text: str) -> list[Span]:
         """Return where the text has words of a record that may not leave, or a private matter."""
@@ -197,7 +197,7 @@ class OutgoingFilter:
 
     def _private_clauses(self, text: str) -> Iterator[Span]:
         """Yield the spans of private clauses; a sentence on one household is private in full."""
-        for sentence in (one for one in self._read(text).sentences if one.is_held):
+        for sentence in (sentence for sentence in self._read(text).sentences if sentence.is_held):
             words, at = sentence.text, self._read(text).original.find(sentence.text)
             names = self.doubtful_names(text)
             is_of_household = not is_private_matter(words) or any(name in words for name in names)
@@ -259,17 +259,17 @@ class OutgoingFilter:
         It checks the text as it was quoted, whatever the record says today.
         """
         facts = self.book.facts
-        if quoting_of(chip.code) is QuotingKind.VALUE or chip.text in facts.public_names:
+        if privacy_of(chip.code) is DetailPrivacy.VALUE or chip.text in facts.public_names:
             return []
         record, fact = self.book.record_of(chip.code), self.book.fact(chip.code)
-        quoting = self.lines.quoting(record, chip)
+        privacy = self.lines.privacy(record, chip)
         if fact and self.is_unticked(fact.key) and not fact.total:
             return [(0, len(chip.text))]
         if chip.code.startswith(f"record.{STATED}."):  # the clerk wrote it for this paper
             return []
         is_current = facts.current_words([chip.code]).get(chip.code) == chip.text
         if (
-            quoting is QuotingKind.TITLE
+            privacy is DetailPrivacy.PUBLIC_TITLE
             and is_current
             and self.lines.is_public_title(chip.text, record)
         ):
@@ -326,8 +326,8 @@ def _numbers_in(words: str, year: int) -> list[str]:
     """Return each amount that has a unit, as it is written; dates are skipped."""
     text = without_numbers(words)
     text = blanked(text, [(time.start, time.end) for time in find_time_mentions(text, year)])
-    amounts = (one for one in find_amounts(text) if one.unit and not one.is_in_words)
-    return [*dict.fromkeys(text[one.start : one.end] for one in amounts)]
+    amounts = (amount for amount in find_amounts(text) if amount.unit and not amount.is_in_words)
+    return [*dict.fromkeys(text[amount.start : amount.end] for amount in amounts)]
 
 
 def _left_out(text: str, spans: Iterable[Span]) -> str:

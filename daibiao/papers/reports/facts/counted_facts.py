@@ -1,4 +1,4 @@
-"""Make the facts that count records: figures, counts of a kind, and what remains of a whole."""
+"""Word a total as a fact: a figure, the number of records of a kind, or a total less its parts."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -13,13 +13,13 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.papers.reports.check_results import Fact, FactTotal
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.facts.citations import Citation
+from daibiao.papers.reports.facts.contents import NUMBER, contents
 from daibiao.papers.reports.facts.details import MYRIAD
 from daibiao.papers.reports.facts.kinds import KINDS
+from daibiao.papers.reports.facts.rendering import PatternRenderer
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import UNSORTED_NEWS
 from daibiao.papers.reports.values import format_number, format_value
-from daibiao.papers.reports.writing.sentences.rendering import PatternRenderer
-from daibiao.papers.reports.writing.sheet.contents import NUMBER, contents
 
 MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
 
@@ -106,8 +106,8 @@ def _tell_parts(whole: Fact, by_key: Mapping[str, Fact]) -> Iterator[str]:
         return
     main, small = ([by_key[k] for k in keys if k in by_key] for keys in (parts.main, parts.small))
     period = whole.text[whole.text.rindex("（") :]
-    clauses, rest = ([fact.text.removesuffix(period) for fact in one] for one in (main, small))
-    told, left = (sum(f.total.value for f in one if f.total) for one in (main, small))
+    clauses, rest = ([fact.text.removesuffix(period) for fact in group] for group in (main, small))
+    told, left = (sum(f.total.value for f in group if f.total) for group in (main, small))
     if main and len(small) > 1 and told + left == whole.total.value:
         rest = [f"其余{format_number(left)}{whole.total.unit}（{'；'.join(rest)}）"]
     if clauses or rest:
