@@ -4,9 +4,10 @@ from datetime import date
 
 import pytest
 
-from daibiao.core.people.models import Person
+from daibiao.core.people.models import Group, Person
 from daibiao.core.places.models import Home, Township
 from daibiao.core.registers.author import Author
+from daibiao.figures.subjects import SubjectKind
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
@@ -108,3 +109,10 @@ def test_a_homes_card(town: Township) -> None:
 def test_whose_column_a_blank_is(town: Township, text: str, expected: str) -> None:
     Person.objects.filter(township=town).update(phone="13800001234")
     assert filled(of_deputy(town, "吴梅"), tabbed(text)) == tabbed(expected)
+
+
+def test_a_groups_card_has_its_number_of_members(town: Township) -> None:
+    group = Group.objects.get(township=town, name="第一代表小组")
+    scope = ReportScope(town, YEAR, SubjectKind.GROUP.register_slug, group.pk)
+    expected = {"代表人数": "2", "活动场所": "__"}
+    assert card(scope, expected) == expected

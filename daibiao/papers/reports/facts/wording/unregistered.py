@@ -6,7 +6,6 @@ from daibiao.core.people.models import Person
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.numerals import in_chinese
 from daibiao.papers.reports.facts import phrases, queries
-from daibiao.papers.reports.facts.citations import COUNT
 from daibiao.papers.reports.facts.details import (
     RecordDetail,
     month,
@@ -110,7 +109,7 @@ OWN_RECORDS = {
         {
             name: column.detail
             for name, column in own_columns(kind).items()
-            if not column.is_restricted and name != COUNT
+            if not column.is_restricted
         },
         needs_review=False,
     )
