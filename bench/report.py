@@ -15,7 +15,9 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -27,7 +29,6 @@ from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.export.exporting import export
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.text.documents import docx, html, pdf, txt
 from daibiao.text.documents.reader import read
@@ -58,12 +59,14 @@ def main() -> None:
 def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
     """By name, what is done one after the other; each step is measured by itself."""
     period = period_of(town, YEAR)
-    asked, text = load_context(ReportScope(town, period), YEAR), read(template)
+    asked, text = load_context(ReportFacts(ReportScope(town, period)), YEAR), read(template)
     report = compose(text, asked)
     paper = report.paper
     folder = Path(FOLDER.name)
     return {
-        "count every figure": lambda: load_context(ReportScope(town, period), YEAR, BY_CODE),
+        "count every figure": lambda: load_context(
+            ReportFacts(ReportScope(town, period)), YEAR, BY_CODE
+        ),
         "read the template": lambda: read(template),
         "compose (bind, edit, proofread)": lambda: compose(text, asked),
         "document: docx": lambda: docx.write(paper),
@@ -71,7 +74,7 @@ def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
         "document: html": lambda: html.write(paper),
         "document: txt": lambda: txt.write(paper),
         "count, compose, write docx": lambda: export(
-            compose(text, load_context(ReportScope(town, period), YEAR)).paper,
+            compose(text, load_context(ReportFacts(ReportScope(town, period)), YEAR)).paper,
             folder / "report.docx",
         ),
     }

@@ -21,13 +21,13 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import figures as command
 from daibiao.ops.parser import Parser
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.figure_answers import count_values
 from daibiao.papers.reports.periods import first_half
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.tests.drafting import drafted
@@ -84,7 +84,7 @@ def test_the_command_keeps_the_count_beside_the_total(
 
 @pytest.mark.slow
 def test_a_form_and_a_renewed_report(town: Township) -> None:
-    values = load_context(ReportScope(town, YEAR), 2025, CODES).values
+    values = load_context(ReportFacts(ReportScope(town, YEAR)), 2025, CODES).values
     assert [values[code].value for code in CODES if not values[code].unfilled] == [21]
 
 

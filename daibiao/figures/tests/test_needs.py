@@ -18,11 +18,11 @@ from daibiao.figures.count import count
 from daibiao.figures.input_columns import OCCASIONAL_FIELDS, input_columns
 from daibiao.figures.needs import UNDECLARED
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import StatedFact
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.totals.counting import totals_of
@@ -100,7 +100,7 @@ def test_occasional_fields_exist_in_registers() -> None:
 @pytest.mark.slow
 def test_report_leaves_a_figure_from_an_empty_column_open(town: Township) -> None:
     text = "2024年工作报告\n全年收集群众意见30条，其中道路交通方面的意见12条。"
-    report = compose(text, load_context(ReportScope(town, YEAR), 2025, text=text))
+    report = compose(text, load_context(ReportFacts(ReportScope(town, YEAR)), 2025, text=text))
     assert "收集群众意见5条" in report.edited.text
     assert [blank.why.partition("，")[0] for blank in report.open] == [EMPTY]
 
@@ -174,7 +174,7 @@ def test_a_zero_is_confirmed_withdrawn_and_overtaken(town: Township, client: Cli
     client.post(f"{page}zero/", {"shown_year": "2024"})
     assert known(town, code) == (None, "unknown")
     assert "撤销确认" in client.post(f"{page}zero/", form, follow=True).text
-    report = compose(text, load_context(ReportScope(town, YEAR), 2025, text=text))
+    report = compose(text, load_context(ReportFacts(ReportScope(town, YEAR)), 2025, text=text))
     assert "举办培训0场次" in report.text
     assert "nothing_counted" not in [finding.kind for finding in report.findings]
     client.post(f"{page}zero/", form | {"withdraw": "1"})
@@ -310,7 +310,8 @@ def test_villages_and_communities_are_filled_only_together(
     Village.objects.create(township=town, name="街心社区")
     text = f"2025年工作报告\n全镇辖{words}。"
     assert (
-        "辖3个" in compose(text, load_context(ReportScope(town, YEAR), 2025, text=text)).text
+        "辖3个"
+        in compose(text, load_context(ReportFacts(ReportScope(town, YEAR)), 2025, text=text)).text
     ) is is_filled
 
 

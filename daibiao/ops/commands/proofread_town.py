@@ -9,9 +9,9 @@ from daibiao.ops.commands import proofread as without_town
 from daibiao.ops.scope_options import choose_scope
 from daibiao.ops.town_arguments import find_town
 from daibiao.papers.reports.check_results import VerdictCounts
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_text
-from daibiao.papers.reports.queries import load_context
 from daibiao.text.documents.reader import parse_document
 from daibiao.text.prose.document import parse
 
@@ -26,7 +26,7 @@ def run(args: argparse.Namespace) -> int:
     town = find_town(args.town)
     args.year = args.year or parse(text).reported_year() or timezone.localdate().year
     scope = choose_scope(town, args, text).scope
-    context = load_context(scope, args.year, text=text)
+    context = load_context(ReportFacts(scope), args.year, text=text)
     paper = verify_text(text, ReportFacts(scope))
     if count := VerdictCounts.of(paper.sentences).not_compared:
         notice = f"有{count}处数字、日期或名称没能同台账核对，用 verify 可以列出。"

@@ -16,6 +16,7 @@ from daibiao.figures.codes import figure_of
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
 from daibiao.papers.reports.drafts.chip_values import (
     number_of,
@@ -44,16 +45,11 @@ from daibiao.papers.reports.editing.storage import (
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
-from daibiao.papers.reports.queries import (
-    draft_of_report,
-    dress_of,
-    load_context,
-    load_report_context,
-    period_of,
-)
+from daibiao.papers.reports.queries import draft_of_report, dress_of, load_report_context, period_of
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.writing.outlines import BY_SLUG
@@ -130,7 +126,9 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
     """Give the chip at `place` another figure, and return the new chip."""
     report.must_be_written_by(by)
     draft, figure = draft_of_report(report), figure_of(code)
-    counted = load_context(ReportScope(report.place, period_of(report)), report.year, [code])
+    counted = load_context(
+        ReportFacts(ReportScope(report.place, period_of(report))), report.year, [code]
+    )
     existing = draft.chip_at(place.start, place.end)
     if existing is None or figure is None or code not in counted.values:
         raise TargetGone

@@ -15,6 +15,7 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.checking.text_context import load_chip_context
 from daibiao.papers.reports.drafts.chip_values import (
     ChipChange,
     current_text,
@@ -47,7 +48,7 @@ from daibiao.papers.reports.filling.lists.following import (
 )
 from daibiao.papers.reports.filling.lists.stored_sheets import read_stored_sheet
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import document_of, draft_of_report, load_chip_context
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 

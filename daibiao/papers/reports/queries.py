@@ -1,7 +1,6 @@
 """Query an office's reports, and the periods, names and places that a report needs."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable
 from typing import cast
 
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
@@ -9,123 +8,28 @@ from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 from daibiao.core.people.models import HandlingUnit, Person
 from daibiao.core.people.term_change import terms_until
 from daibiao.core.places import queries as place_queries
-from daibiao.core.places.models import County, Home, ReportYear, Township, Village
+from daibiao.core.places.models import County, Home, Township, Village
 from daibiao.core.registers.columns import Kind as Holds
-from daibiao.figures.catalogue import BY_CODE
-from daibiao.figures.codes import figure_of
-from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
-from daibiao.figures.count import FigureResult
-from daibiao.figures.subjects import KINDS_BY_SLUG, SubjectKind
+from daibiao.figures.subjects import KINDS_BY_SLUG
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.checking.house_style import house_style
+from daibiao.papers.reports.checking.text_context import load_chip_context
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Draft, chip
-from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
+from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
-from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.facts.store import ReportFacts, is_prose
-from daibiao.papers.reports.facts.town_setting import held_sessions, town_setting
+from daibiao.papers.reports.facts.town_setting import held_sessions
 from daibiao.papers.reports.models import Edition, KeptFinding, Report, Template, towns_of
 from daibiao.papers.reports.periods import ReportSpan, last_year_span, spans_of, term_span
-from daibiao.papers.reports.reader.binding import NumberBinding
-from daibiao.papers.reports.reader.paper import codes_to_count, name_figures
-from daibiao.papers.reports.reader.phrases import phrases_of
-from daibiao.papers.reports.reader.setting import TownSetting
-from daibiao.papers.reports.reader.town_names import load_place_names
-from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, KnownNames
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
-from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
-from daibiao.papers.reports.values import format_value
-from daibiao.text.proofreading.facts import HouseStyle
-from daibiao.text.prose.document import parse
-from daibiao.text.prose.normalization.tidy import tidy_text
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 
 MAX_SIGNED_TEXTS = 24
-
-
-def load_context(
-    scope: ReportScope,
-    year: int,
-    codes: Iterable[str] = (),
-    text: str = "",
-    *,
-    is_past: bool = False,
-) -> ReportContext:
-    """Load the names and figure values that filling or checking `text` needs for a scope.
-
-    `codes` may name filtered figures, sums and lists too. A county's are those of all its towns
-    together, and are not narrowed to a village or person in the text. `is_past` means that the text
-    is an earlier year's.
-    """
-    names = load_place_names(scope.place, scope.period) if text else {}
-    place, period, town, towns = scope.place, scope.period, scope.town, scope.towns
-    setting = town_setting(scope, names, text, is_past=is_past)
-    text = tidy_text(text).text
-    bindings = name_figures(text, setting)
-    asked = asked_in(setting.normalize(text), setting, bindings)
-    proofs = filter(None, map(last_years_code, bindings)) if is_past else ()
-    needed = dict.fromkeys([*codes, *asked, *proofs])
-    countable = _countable_codes(needed, towns, year)
-    parts = [figure for code in countable if code not in BY_CODE and (figure := figure_of(code))]
-    values = CountedValues(place, period, parts, [HOMES_FIGURE, *countable])
-    homes = values.counts[HOMES_FIGURE].value
-    is_of_a_home = scope.subject is not None and scope.subject.kind is SubjectKind.HOME
-    known = KnownNames(
-        town=place.name,
-        above=scope.places_above,
-        # In a paper on one home, XX代表之家 is that home and not the first of the town's.
-        homes=homes if isinstance(homes, list) and not is_of_a_home else (),
-        sittings=setting.sittings,
-    )
-    return ReportContext(
-        known=known,
-        year=year,
-        cut_off=period.last,
-        values=values,
-        last_year=_last_years_text(place, year),
-        lists={f.code: listed(values.counts[f.code]) for f in parts if f.read},
-        confirmed=ConfirmedCodes(values),
-        town=setting,
-        bindings={text: bindings},
-        style=house_style(town) if town else HouseStyle(),
-    )
-
-
-def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:
-    """Drop comparisons with last year if none of the towns has that year."""
-    comparisons = {code for code in codes if code.partition(AGAINST)[2] in YEAR_COMPARISONS}
-    if comparisons and not ReportYear.objects.filter(township__in=towns, year=year - 1).exists():
-        return [code for code in codes if code not in comparisons]
-    return list(codes)
-
-
-def asked_in(text: str, town: TownSetting, bindings: Sequence[NumberBinding]) -> Iterator[str]:
-    """Yield the figure codes to count for a text: identified, suggested and filtered ones."""
-    yield from codes_to_count(bindings)
-    if text and town.remembered:
-        for phrase in phrases_of(text, parse(text).slots):
-            yield from town.remembered.get(phrase, ())
-    yield from all_named_parts(text, town.names)
-
-
-def listed(figure: FigureResult) -> str:
-    """Return a list of names or days as the text of a chip."""
-    return chip(figure.figure.code, format_value(figure.value)).text or NONE_LISTED
-
-
-def _last_years_text(place: Township | County, year: int) -> str:
-    """The text of last year's report as it was signed off last; empty where there is none."""
-    signed = Edition.objects.filter(report__in=_reports(place), report__year=year - 1)
-    stored = signed.order_by("-signed_at").values_list("paragraphs", flat=True).first()
-    return from_stored(stored).text if stored else ""
 
 
 def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
@@ -221,19 +125,6 @@ def load_report_context(report: Report, codes: Iterable[str] = ()) -> ReportCont
     """Load today's values of the report's chips, and of the figures `codes`."""
     facts = recent_facts(ReportScope.of_report(report))
     return load_chip_context(draft_of_report(report), facts, report.year, codes)
-
-
-def load_chip_context(
-    draft: Draft, facts: ReportFacts, year: int, codes: Iterable[str] = ()
-) -> ReportContext:
-    """Load the values that the draft's chips have in these facts, and the figures `codes`."""
-    named = [*(placed.chip.code for placed in draft.chips), *codes]
-    counted = load_context(facts.scope, year, named)
-    return replace(
-        counted,
-        lists={**counted.lists, **facts.current_words(named)},
-        prose=frozenset(code for code in named if is_prose(code) and not facts.cites_total(code)),
-    )
 
 
 def kept_of(report: Report) -> dict[str, KeptFinding]:

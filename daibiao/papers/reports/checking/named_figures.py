@@ -3,13 +3,11 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from daibiao.figures.codes import figure_of
 from daibiao.figures.comparisons import AGAINST, LAST_YEAR, YEAR_COMPARISONS
-from daibiao.figures.leads import Leads
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import Fact
+from daibiao.papers.reports.checking.text_context import count_context
 from daibiao.papers.reports.facts.fact_book import FactBook
-from daibiao.papers.reports.facts.totals_to_confirm import values_of, withheld_totals
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.links import Link
 from daibiao.papers.reports.reader.binding import NumberBinding, link_to
@@ -17,7 +15,6 @@ from daibiao.papers.reports.reader.paper import NONE_CHOSEN, Chosen, name_figure
 from daibiao.papers.reports.reader.selection import SESSIONS_HELD, RowSelection
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.uploads.renewing.doubts import CLASS_C
-from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.uploads.renewing.numbers import (
     bindings_of,
     is_doubtful_zero,
@@ -60,8 +57,7 @@ class NamedFigure:
 
 class FigureNamer:
     def __init__(self, book: FactBook) -> None:
-        self._book, scope = book, book.facts.scope
-        self._leads = Leads(scope.towns, scope.period)
+        self._book = book
         self._kept: LruCache[dict[int, NamedFigure]] = LruCache(MAX_TEXTS_KEPT)
 
     def figures_in(self, text: str, chosen: Chosen = NONE_CHOSEN) -> dict[int, NamedFigure]:
@@ -75,36 +71,16 @@ class FigureNamer:
 
     def _read(self, text: str, town: TownSetting, chosen: Chosen) -> dict[int, NamedFigure]:
         named = name_figures(text, town, chosen)
-        context = self._context(text, named, town)
-        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
-        return {one.slot.start: self._named(one, context) for one in bindings}
-
-    def _context(
-        self, text: str, bindings: Sequence[NumberBinding], town: TownSetting
-    ) -> ReportContext:
-        facts = self._book.facts
-        named = (
+        codes = (
             code
-            for one in bindings
+            for one in named
             for code in (one.best, *one.also_true, _compared(one), *_rivals(one))
         )
-        codes = [*filter(self._can_count, dict.fromkeys((*named, SESSIONS_HELD, CLASS_C)))]
-        facts.count_figures(codes)
-        totals = {code: facts.assessed(code) for code in codes}
-        return ReportContext(
-            known=KnownNames(town=facts.scope.place.name, homes=(), sittings=town.sittings),
-            year=facts.scope.year,
-            cut_off=facts.scope.period.last,
-            values=values_of(totals, withheld_totals(totals, self._leads)),
-            town=town,
-            bindings={text: bindings},
-        )
-
-    def _can_count(self, code: str) -> bool:
         facts = self._book.facts
-        is_of_last_year = code.partition(AGAINST)[2] in YEAR_COMPARISONS
-        has_its_year = not is_of_last_year or facts.scope.town is None or facts.has_last_year
-        return has_its_year and figure_of(code) is not None
+        counted = count_context(facts, facts.scope.year, town, (*codes, SESSIONS_HELD, CLASS_C))
+        context = replace(counted, bindings={text: named})
+        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
+        return {one.slot.start: self._named(one, context) for one in bindings}
 
     def _named(self, binding: NumberBinding, context: ReportContext) -> NamedFigure:
         code, comparison = binding.best, binding.best.partition(AGAINST)[2]

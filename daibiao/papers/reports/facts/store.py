@@ -1,6 +1,6 @@
 """Load and cache the figures and records of one paper on first use."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from decimal import Decimal
@@ -16,6 +16,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.certainty import assess
 from daibiao.figures.codes import figure_of, require_figure
 from daibiao.figures.count import Counts, FigureResult
+from daibiao.figures.leads import Leads
 from daibiao.figures.needs import Cause
 from daibiao.figures.register_queries.query import is_query
 from daibiao.figures.source import register_source
@@ -346,6 +347,23 @@ class ReportFacts:
         )
         for batch in filter(None, batches):
             self._counts |= counts_of(self.scope.place, self.scope.period, batch)
+
+    def counts(self, codes: Collection[str]) -> Counts:
+        """Return what the registers count for these figures, whatever the clerk has stated."""
+        self.count_figures(codes)
+        return {code: self._counts[code] for code in codes}
+
+    def as_totals(self, counts: Counts) -> Counts:
+        """Return the counts, each as exact, confirmed for this period, a lower bound or unknown."""
+        town = self.scope.town
+        if town is None:
+            return {code: assess(counted) for code, counted in counts.items()}
+        return self._known.of_town(town.pk, counts)
+
+    @cached_property
+    def leads(self) -> Leads:
+        """Where the rows of a figure that counts none may have been registered instead."""
+        return Leads(self.scope.towns, self.scope.period)
 
     def counted(self, code: str) -> Decimal | None:
         """Return what the registers count, whatever the clerk has stated."""

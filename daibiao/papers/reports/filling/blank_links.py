@@ -7,6 +7,7 @@ from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
@@ -20,7 +21,6 @@ from daibiao.papers.reports.filling.template_blanks import (
     TemplateBlanks,
     counted_chip,
 )
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
 from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
 
@@ -104,7 +104,9 @@ class BlankLinker:
         }
         if not all(codes.values()):
             raise LinkGone
-        context = load_context(self.scope, self.scope.year, codes.values()) if codes else None
+        context = (
+            load_context(self.columns.facts, self.scope.year, codes.values()) if codes else None
+        )
         for blank, link in linked.items():
             owner, cell = self.owner_of(blank), self.template.cells.get(blank)
             value: Chip | None = None

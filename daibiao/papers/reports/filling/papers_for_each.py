@@ -20,6 +20,7 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.office.dossier.overview import seats_in
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
 from daibiao.papers.reports.drafts.fields import TemplatePlace, follow_fields
@@ -45,7 +46,7 @@ from daibiao.papers.reports.filling.template_blanks import (
 )
 from daibiao.papers.reports.links import NO_LINKS, Links
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import document_of, draft_of_report, load_context
+from daibiao.papers.reports.queries import document_of, draft_of_report
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
@@ -187,7 +188,7 @@ class SettledPaper:
         for start in range(0, len(subjects), SUBJECTS_AT_ONCE):
             batch = subjects[start : start + SUBJECTS_AT_ONCE]
             codes = (self._moved(code, one) for one in batch for code in self._codes)
-            context = load_context(self.scope, self.scope.year, [*filter(None, codes)])
+            context = load_context(self.facts, self.scope.year, [*filter(None, codes)])
             kind, keys = record_kind_of(self.subject.kind), map(self._subject, batch)
             self.facts.load_cited([Citation(kind, NAME, one.offset) for one in keys])
             yield from (self._paper_for(one, context) for one in batch)
@@ -244,7 +245,7 @@ class SettledPaper:
     def _bindings(self) -> dict[int, NumberBinding]:
         """The figures that the program is sure of in the template's blanks, by their offsets."""
         text = self.template.draft.text
-        context = load_context(self.scope, self.scope.year, text=text)
+        context = load_context(self.facts, self.scope.year, text=text)
         bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
         return {one.slot.start: one for one in bindings if one.figure and one.slot.is_placeholder}
 

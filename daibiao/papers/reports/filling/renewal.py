@@ -9,6 +9,7 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.checking.linked_blanks import fill_from_links
 from daibiao.papers.reports.checking.linked_values import LinkedValue
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.charts import redraw_charts
 from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import Draft
@@ -16,8 +17,9 @@ from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_
 from daibiao.papers.reports.drafts.template_places import replaced_values
 from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import Links
-from daibiao.papers.reports.queries import load_context, signed_texts
+from daibiao.papers.reports.queries import signed_texts
 from daibiao.papers.reports.uploads.renewing.compose import (
     ANY_TEXT,
     RenewalOptions,
@@ -54,7 +56,7 @@ def renew_for(
     may_be_past = job.renews is not False and not scope.is_several_years
     is_past = may_be_past and is_of_another_year(text, year)
     codes = (chosen.code for chosen in settled.chosen)
-    counted = load_context(scope, year, codes, text, is_past=is_past)
+    counted = load_context(ReportFacts(scope), year, codes, text, is_past=is_past)
     return compose(text, counted, pictures, settled, job), counted
 
 
@@ -78,7 +80,9 @@ def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft
     """Return the draft of an earlier stored report with its numbers and dates updated."""
     text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
     codes = (chosen.code for chosen in settled.chosen)
-    counted = load_context(scope, year, codes, text, is_past=not scope.is_several_years)
+    counted = load_context(
+        ReportFacts(scope), year, codes, text, is_past=not scope.is_several_years
+    )
     composed = compose(text, counted, structure.pictures, settled)
     return redraw_charts(earlier.restore_layout(draft_of(composed, structure)), counted)
 

@@ -20,6 +20,7 @@ from daibiao.papers.reports.checking.borrowing.lookup import (
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.checking.text_context import load_chip_context
 from daibiao.papers.reports.drafts.chip_values import ShownChip, shown_chips
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, PlacedChip
@@ -35,7 +36,6 @@ from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import LinkAuthor
-from daibiao.papers.reports.queries import load_chip_context
 from daibiao.papers.reports.review.offers import OfferFinder
 from daibiao.papers.reports.review.remarks import proofread_draft, remarks_on
 from daibiao.papers.reports.review.unseen_cases import UnseenCase, unseen_cases

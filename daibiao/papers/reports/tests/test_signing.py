@@ -11,12 +11,14 @@ from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import save_text
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import draft_of_report, load_context
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.signing.editions import (
     changed_figures,
     find_drifts,
@@ -190,6 +192,8 @@ def test_next_year_a_paragraph_that_did_not_change_is_pointed_out(town: Township
         rewrite(last, asked_for, typed)
     sign(last)
     text = draft_of_report(last).text.replace("2025", "2026")
-    asked = load_context(ReportScope(town, Period(date(2026, 1, 1), date(2026, 12, 31))), 2026)
+    asked = load_context(
+        ReportFacts(ReportScope(town, Period(date(2026, 1, 1), date(2026, 12, 31)))), 2026
+    )
     findings = proofread(text, asked.facts(()))
     assert "same_as_last_year" in {finding.kind for finding in findings}

@@ -32,6 +32,7 @@ from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import BreakdownPart, by_part
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.checking.text_context import listed
 from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
 from daibiao.papers.reports.drafts.draft import Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
@@ -44,7 +45,7 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import valid_citation
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.models import Report, towns_of
-from daibiao.papers.reports.queries import draft_of_report, listed, period_of
+from daibiao.papers.reports.queries import draft_of_report, period_of
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.phrases import phrase_at

@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 
 from daibiao.lib.excerpts import excerpt
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.evidence.proofs import (
     BackedSentence,
@@ -15,7 +16,7 @@ from daibiao.papers.reports.drafts.evidence.proofs import (
 )
 from daibiao.papers.reports.drafts.note_findings import TO_READ
 from daibiao.papers.reports.drafts.sentences import written_spans
-from daibiao.papers.reports.queries import kept_of, load_context
+from daibiao.papers.reports.queries import kept_of
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.review.todo_list import list_hints
@@ -81,7 +82,7 @@ def group_by_evidence(review: PaperReview) -> dict[SentenceGround, list[Sentence
     """Group the draft's sentences by how well the counted figures support them."""
     draft = review.draft
     codes = (place.chip.code for place in draft.chips)
-    context = load_context(review.facts.scope, review.year, codes, draft.text)
+    context = load_context(review.facts, review.year, codes, draft.text)
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or was checked, needs no search for figures behind it.
     backed = [

@@ -10,6 +10,7 @@ from daibiao.figures.codes import figure_of
 from daibiao.lib.cell_names import cell_name
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, Piece, chip
@@ -17,9 +18,9 @@ from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.editing.storage import UndoableAction, revise
 from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.form_key import form_key
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign, unfilled_offices
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.papers.reports.uploads.reader import read_template
@@ -84,7 +85,7 @@ def _fillings(
     typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}
     codes = [code for code in linked.values() if figure_of(code)]
-    context = load_context(ReportScope.of_report(report), report.year, codes)
+    context = load_context(ReportFacts(ReportScope.of_report(report)), report.year, codes)
     for start, end in unfilled_offices(draft.text):
         yield (start, end), (chip(TOWN_FIGURE, report.place.name), "人大" if start == end else "")
     for address, span in spans.items():

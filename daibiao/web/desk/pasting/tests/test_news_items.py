@@ -36,9 +36,10 @@ from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.checklist import EXAMPLE, parse_checklist
 from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.news import narrative_of
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import RecordNote, Template
-from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.tests.drafting import drafted, text_of
 from daibiao.records.activities.models.bulletins import Bulletin
 from daibiao.records.events.models import Event
@@ -356,7 +357,9 @@ def test_a_total_is_told_only_once_she_has_confirmed_it(clerk: Client, town: Tow
     speech = text_of(drafted(town))
     assert (meeting in speech, reception in speech, "1次" in speech) == (True, True, False)
     assert "至少" in clerk.get("/figures/presidium.meetings/?year=2025").text
-    renewed = load_context(ReportScope(town, Period.year(2025)), 2025, ["presidium.meetings"])
+    renewed = load_context(
+        ReportFacts(ReportScope(town, Period.year(2025))), 2025, ["presidium.meetings"]
+    )
     assert "不是总数" in renewed.values["presidium.meetings"].unfilled
 
     totals = {"presidium.meetings": "4", "suggestions.received": "21", "reception.days": "1"}

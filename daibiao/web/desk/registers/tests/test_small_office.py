@@ -14,8 +14,9 @@ from daibiao.core.places.queries import period_of
 from daibiao.office.entries.lookups import TownLookups
 from daibiao.office.exports.sheet import export
 from daibiao.office.importing.tests.clerk import Clerk, counts
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.records.activities.models import Activity, Training
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.homes.models import Reception
@@ -70,7 +71,7 @@ def test_an_empty_figure_leads_to_activities_that_are_then_sorted(tmp_path: Path
     assert "确认为0" not in page
     assert (
         hint
-        in load_context(ReportScope(town, period_of(town, 2025)), 2025)
+        in load_context(ReportFacts(ReportScope(town, period_of(town, 2025))), 2025)
         .values["training.sessions"]
         .unfilled
     )

@@ -7,8 +7,9 @@ import pytest
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.queries import load_context
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.text.proofreading.run import proofread
 from daibiao.web.desk.settings.tests.settings_pages import logged_in, text_of, version_seen
 from tests.support.builders import a_county, a_township
@@ -21,7 +22,7 @@ TEXT = "布署工作，发放务工补贴，建成联络站XX个。"
 
 def codes(town: Township) -> list[str]:
     facts = load_context(
-        ReportScope(town, Period(date(2025, 1, 1), date(2025, 11, 20))), 2025
+        ReportFacts(ReportScope(town, Period(date(2025, 1, 1), date(2025, 11, 20)))), 2025
     ).facts(())
     return [finding.code for finding in proofread(TEXT, facts)]
 
