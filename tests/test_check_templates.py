@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tools.check_templates import find_problems, main
+from tools.check_templates import MAX_FOLDED_LINES, find_problems, find_single_includes, main
 
 COMMENT = "{# Page: a list of deputies. #}\n"
 TIDY = """<ul class="lines">
@@ -33,6 +33,7 @@ def test_a_tidy_template_passes() -> None:
         (COMMENT + "{% if x %}<p>字</p>{% endif %}", 2, "a line of its own"),
         (COMMENT + "<div>\n<p>字</p>\n</div>", 3, "two spaces deeper"),
         (COMMENT + "{% if x %}\n    字\n{% endif %}", 3, "two spaces deeper"),
+        (COMMENT + "{% partialdef card %}\n字\n{% endpartialdef %}", 3, "two spaces deeper"),
         (COMMENT + " <p>字</p>", 2, "multiples of two"),
         (COMMENT + "\t字", 2, "multiples of two"),
         (COMMENT + '{{ visit.day|date:"n月j日" }}', 2, "|day instead"),
@@ -45,6 +46,31 @@ def test_a_breach_is_reported(source: str, line: int, message: str) -> None:
     [(found_line, found_message)] = find_problems(source)
     assert found_line == line
     assert message in found_message
+
+
+INCLUDE = '{% include "card.html" %}\n'
+
+
+@pytest.mark.parametrize(
+    ("includers", "module", "is_reported"),
+    [
+        ({"page.html": INCLUDE}, "", True),
+        ({"page.html": '{% once "card.html" row=row %}'}, "", True),
+        ({"page.html": INCLUDE, "card.html": '{% include "card.html#line" with a=1 %}'}, "", True),
+        ({"page.html": INCLUDE * 2}, "", False),
+        ({"page.html": INCLUDE, "list.html": INCLUDE}, "", False),
+        ({"page.html": INCLUDE}, 'render(request, "card.html")', False),
+        ({"page.html": INCLUDE}, 'render(request, "card.html#line")', False),
+        ({"page.html": INCLUDE + "\n" * MAX_FOLDED_LINES}, "", False),
+        ({"page.html": '{% extends "card.html" %}'}, "", False),
+        ({}, "", False),
+    ],
+)
+def test_a_template_that_is_only_included_once_is_reported(
+    includers: dict[str, str], module: str, *, is_reported: bool
+) -> None:
+    found = find_single_includes({"card.html": COMMENT, **includers}, [module])
+    assert [name for name, _ in found] == (["card.html"] if is_reported else [])
 
 
 def test_the_command_names_the_file_and_fails(

@@ -4,18 +4,36 @@ A template starts with a comment, has no line over 160 characters, and is indent
 with one block element to a line. docs/howto/add-a-page.md says where a line may be broken.
 A phrase that some offices word differently, such as 主席团, goes through the filter `worded`.
 A date goes through `day`, because Django's `date` writes 1月1日 where only the year is known.
+What only one template includes stands in that template, inline or as a partial.
 """
 
 import re
 import sys
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from daibiao.lib.office_wording import VARIABLE_PHRASE
 
 PACKAGE = Path(__file__).parent.parent / "daibiao"
+TEMPLATES = PACKAGE / "web/templates"
 RESCUE_PAGES = "rescue_pages"  # their own engine has only Django's filters
 MAX_LINE_LENGTH = 160
+MAX_FOLDED_LINES = 250  # a template stays apart if the one that includes it would grow beyond this
+KEPT_APART = {
+    # views also render these, by a computed name
+    "desk/meeting/seats.html",
+    "desk/meeting/votes.html",
+    "desk/report/evidence_rows.html",
+    # components that the gallery offers to every page
+    "parts/icon.html",
+    "parts/progress.html",
+    "parts/steps.html",
+    # the cards of one register, on the page that all registers share
+    "desk/opinions/secrecy_card.html",
+    "desk/rows/group_cards.html",
+}
+TEMPLATE_NAME = re.compile(r'(extends )?"([\w/]+\.html)[#"]')
 BLOCK_ELEMENTS = (
     "article|aside|body|caption|dd|details|div|dl|dt|fieldset|figcaption|figure|footer|form|h[1-6]"
     "|head|header|legend|li|main|nav|ol|optgroup|option|p|section|summary|table|tbody|td|tfoot|th"
@@ -25,8 +43,8 @@ BLOCK_START = re.compile(rf"<(?:{BLOCK_ELEMENTS})(?=[\s>{{]|$)")
 COMMENT = re.compile(r"\{#.*?#\}")
 # a line that holds nothing but a tag whose content follows on the next lines
 LONE_START = re.compile(
-    rf"<(?:{BLOCK_ELEMENTS})\b[^<>]*>|\{{% (?:if|elif|else|for|empty|with|block|part|joinlines)\b"
-    r"(?:(?!%\}).)*%\}"
+    rf"<(?:{BLOCK_ELEMENTS})\b[^<>]*>|\{{% (?:if|elif|else|for|empty|with|block|part|joinlines"
+    r"|partialdef)\b(?:(?!%\}).)*%\}"
 )
 END_OR_BRANCH = re.compile(r"</|\{% (?:end|elif|else|empty)")
 TAG = re.compile(r"({%.*?%}|{{.*?}}|{#.*?#})")
@@ -85,6 +103,45 @@ def find_problems(source: str, *, has_day_filter: bool = True) -> Iterator[tuple
         parent_indent = indent if LONE_START.fullmatch(code) else None
 
 
+def find_single_includes(
+    templates: Mapping[str, str], modules: Iterable[str]
+) -> Iterator[tuple[str, str]]:
+    """Yield the name and a message for each template that belongs inside its only includer.
+
+    `templates` holds the source of every template by name, and `modules` that of the Python code.
+    """
+    used_otherwise = {name for module in modules for _, name in TEMPLATE_NAME.findall(module)}
+    includers = defaultdict(list)
+    for includer, source in templates.items():
+        for extends, name in TEMPLATE_NAME.findall(source):
+            if extends:
+                used_otherwise.add(name)
+            elif name != includer:
+                includers[name].append(includer)
+    for name in sorted(templates.keys() - used_otherwise - KEPT_APART):
+        if len(includers[name]) == 1:
+            [includer] = includers[name]
+            if (templates[name] + templates[includer]).count("\n") <= MAX_FOLDED_LINES:
+                yield name, f"only {includer} includes this; move it there, inline or as a partial"
+
+
+def check_includes() -> list[str]:
+    """Return a line of output for each of the product's templates that is needlessly apart."""
+    templates = {
+        path.relative_to(TEMPLATES).as_posix(): path.read_text(encoding="utf-8")
+        for path in TEMPLATES.rglob("*.html")
+    }
+    modules = (
+        path.read_text(encoding="utf-8")
+        for path in PACKAGE.rglob("*.py")
+        if "tests" not in path.relative_to(PACKAGE).parts
+    )
+    return [
+        f"{TEMPLATES / name}:1: {message}\n"
+        for name, message in find_single_includes(templates, modules)
+    ]
+
+
 def main(arguments: list[str]) -> int:
     paths = [Path(name) for name in arguments] or sorted(PACKAGE.rglob("*.html"))
     problems = [
@@ -94,6 +151,8 @@ def main(arguments: list[str]) -> int:
             path.read_text(encoding="utf-8"), has_day_filter=RESCUE_PAGES not in path.parts
         )
     ]
+    if not arguments:
+        problems += check_includes()
     sys.stdout.writelines(problems)
     return 1 if problems else 0
 
