@@ -15,7 +15,7 @@ from daibiao.figures.count import count
 from daibiao.office.exports.sheet import NoPeriodEndSheet, export, sheet_at_period_end
 from daibiao.office.importing.actions import ImportRequest, confirm
 from daibiao.papers.binder.evidence import Scope
-from daibiao.papers.binder.tables import build_bound_table
+from daibiao.papers.binder.tables import build_volume_table
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.matters.feedback import Feedback, record_feedback
 from daibiao.records.matters.models import Bill, Dispute, Opinion, Suggestion
@@ -67,13 +67,13 @@ def test_januarys_replies_are_neither_in_the_export_nor_in_the_volume(town: Town
     again, late = hand_over(town, "修水渠"), hand_over(town, "清河道")
     reply(again, date(2025, 12, 1), "C", "列入明年计划", "dissatisfied")
     scope, keys = Scope(town, 2025, date(2026, 2, 2)), frozenset({again.pk, late.pk})
-    bound = build_bound_table(BY_SLUG["suggestions"], scope, keys)
+    bound = build_volume_table(BY_SLUG["suggestions"], scope, keys)
     exported = rows_at_end(town, "suggestions")
     open_next_round(paper=again, on=date(2026, 1, 5), by=OPERATOR)
     for paper in (again, late):
         reply(paper, JANUARY, "A", "已经修好", "satisfied")
     assert rows_at_end(town, "suggestions") == exported
-    assert build_bound_table(BY_SLUG["suggestions"], scope, keys) == bound
+    assert build_volume_table(BY_SLUG["suggestions"], scope, keys) == bound
     first = [exported[0][heading] for heading in ("办理结果", "答复内容", "代表评价")]
     assert first == ["C类（列入计划）", "列入明年计划", "不满意"]
     codes = ("received", "replied", "class_c", "dissatisfied", "class_a")

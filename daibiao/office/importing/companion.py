@@ -1,4 +1,4 @@
-"""What an upload brings beside its tables: news items, which a higher layer reads.
+"""The interface through which an import handles the news items uploaded with its tables.
 
 They must be recorded after the tables and in the same transaction, so the import calls that layer
 through this interface. The setting IMPORT_COMPANION names the module that implements it.

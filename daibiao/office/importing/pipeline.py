@@ -1,4 +1,4 @@
-"""Read a workbook: reuse or detect a plan for each sheet, then execute it."""
+"""Parse a workbook: find a saved reading plan for each sheet or detect one, then follow it."""
 
 import logging
 from collections.abc import Callable, Iterator
@@ -58,7 +58,7 @@ class SheetReading:
     _shapes: dict[int, ShapedTable] = field(default_factory=dict)
 
     def shaped(self, at: int) -> ShapedTable | None:
-        """Return table `at` as its plan reshapes it; None if unread or of a whole-sheet layout."""
+        """Return the sheet's table number `at`, reshaped; None if unread or without columns."""
         plan = self.plan.tables[at]
         is_read = plan.status == "read" and any(page.register for page in self.pages[at])
         if not (is_read and plan.has_columns):
@@ -209,7 +209,7 @@ def _complete(reading: SheetReading, plan: TablePlan) -> TablePlan:
 
 
 def report_unread_cells(reading: SheetReading) -> None:
-    """List pictures, and cells outside a user's chosen ranges, as unread on the first page.
+    """Note on the sheet's first result any pictures, and cells outside the user's chosen ranges.
 
     A later version of the sheet may have grown beyond those ranges.
     """
@@ -234,7 +234,7 @@ def _cells_outside(reading: SheetReading) -> Iterator[int]:
 
 
 def pages(workbook: Workbook, workbook_context: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield a workbook's pages of parsed records, using only detection and no saved plans."""
+    """Yield a workbook's parsed tables, using only detection and no saved reading plans."""
     for reading in read_workbook(workbook, workbook_context, PlanLibrary()):
         for table_pages in reading.pages:
             yield from table_pages

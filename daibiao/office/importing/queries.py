@@ -43,7 +43,7 @@ class UnwrittenWork:
 
     @property
     def words(self) -> str:
-        """The amount not written, such as "3 行 和 1 张表 ", to be put before 没有写入."""
+        """The amount of unwritten rows and sheets, as a Chinese phrase for a message."""
         lines = (line for workbook in self.workbooks for line in workbook.lines)
         incomplete = sum(line[-1] == INCOMPLETE for line in lines)
         parts = [f"{self.rows - incomplete} 行"] if self.rows > incomplete else []

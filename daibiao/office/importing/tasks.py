@@ -108,7 +108,7 @@ def _end_job(job: ImportJob, state: JobState, words: str) -> None:
 
 
 def clear(job: ImportJob) -> None:
-    """Delete the job's uploads, plans and preview."""
+    """Delete an import job's uploads, reading plans and preview."""
     job_files.remove(job.folder)
     delete_preview(job)
 
@@ -122,9 +122,9 @@ def delete_preview(job: ImportJob) -> None:
 def wish_of(
     job: ImportJob, reporter: ProgressReporter, recorder: PreviewRecorder | None = None
 ) -> ImportRequest:
-    def count(piece: PageState, done: Sequence[object], states: object) -> None:
+    def count(page_state: PageState, done: Sequence[object], states: object) -> None:
         reporter.done += len(done)
-        reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
+        reporter.report_status(f"核对 {page_state.file} {page_state.page.sheet}")
 
     place = job_files.folder(job.folder)
     return ImportRequest(

@@ -1,1 +1,1 @@
-"""The bound volume for an inspection of the ledgers (迎检台账), and record sheets of events."""
+"""Print a year's records as one volume for inspectors (迎检台账), and a sheet for each event."""

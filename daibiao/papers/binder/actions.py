@@ -1,4 +1,4 @@
-"""Store or withdraw a checklist, and mark an event as reported to the province's platform."""
+"""Save or delete an inspection checklist; note that an event was reported to the province."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -17,7 +17,7 @@ from daibiao.records.events.models import Event
 
 @transaction.atomic
 def save_checklist(*, place: Township | County, items: Sequence[Item], by: Author) -> None:
-    """Create or replace the place's checklist. Raises NotAllowed."""
+    """Create or replace a township's or county's inspection checklist. Raises NotAllowed."""
     township, author = _write_scope(place, by)
     new = (
         Checklist(county=place, is_handed_down=True)
@@ -31,7 +31,10 @@ def save_checklist(*, place: Township | County, items: Sequence[Item], by: Autho
 
 @transaction.atomic
 def withdraw_checklist(*, place: Township | County, by: Author) -> None:
-    """Delete a place's checklist, so the county's or the default applies. Raises NotAllowed."""
+    """Delete a township's or county's inspection checklist. Raises NotAllowed.
+
+    The county's checklist or the default one then applies.
+    """
     township, author = _write_scope(place, by)
     delete(rows=own_checklists(place), township=township, by=author, verb="withdraw")
 

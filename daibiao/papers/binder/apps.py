@@ -1,4 +1,4 @@
-"""The Django app of the bound volume."""
+"""The Django app of the printed volume of records for inspections."""
 
 from django.apps import AppConfig
 

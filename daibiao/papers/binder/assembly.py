@@ -1,4 +1,4 @@
-"""Assemble the volume: for each item its tables, record sheets and papers, each bound once."""
+"""Assemble the inspection volume: each checklist item's tables and documents, none twice."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
@@ -17,7 +17,7 @@ from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.printed_rows import format_cell
 from daibiao.office.exports.rows import namesakes, rows_of
 from daibiao.papers.binder.book_tables import build_book
-from daibiao.papers.binder.books import BOOKS_BY_SLUG, Book
+from daibiao.papers.binder.books import BOOKS_BY_SLUG, RecordBook
 from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, Item
 from daibiao.papers.binder.evidence import (
     ACTIVITIES,
@@ -34,7 +34,7 @@ from daibiao.papers.binder.inspection import build_checklist, inspect_home
 from daibiao.papers.binder.loose_news import build_texts
 from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.sheets import build_record_sheet, describe_day
-from daibiao.papers.binder.tables import build_bound_table
+from daibiao.papers.binder.tables import build_volume_table
 from daibiao.papers.reports.export.pictures import pictures_of
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.models import Edition
@@ -55,7 +55,7 @@ LAYOUT_SHARE = 0.5  # of the time for the steps before it
 
 
 def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progress) -> Volume:
-    """Build the bound volume for an inspection: cover, contents and each item's documents.
+    """Build the printed volume for an inspection: cover, contents and each item's documents.
 
     The follow-up ledger and the deputies' forms are appended unless a checklist item has them.
     """
@@ -64,13 +64,15 @@ def assemble_volume(scope: Scope, evidence: Sequence[Evidence], progress: Progre
         evidence = [*evidence, Evidence(LEDGER, (ledger,))]
     if not any(DOSSIERS in found.item.proofs for found in evidence):
         evidence = [*evidence, Evidence(APPENDIX, (deputies_proof(scope),))]
-    binding = _Binding(scope, [proof for found in evidence for proof in found.proofs], progress)
+    binding = _VolumeBuilder(
+        scope, [proof for found in evidence for proof in found.proofs], progress
+    )
     contents = []
     if scope.home:
         binding.leaves.append(Leaf(build_checklist(inspect_home(scope), scope), STANDARD))
         contents.append(ContentsLine(STANDARD, 2, 0))
     for part, its_evidence in groupby(evidence, key=lambda found: found.item.part):
-        lines = [line for found in its_evidence for line in binding.bind_item(found)]
+        lines = [line for found in its_evidence for line in binding.add_item(found)]
         contents += [ContentsLine(part, 1), *lines] if part else lines
     binding.step("排版，编页码")
     period = scope.period
@@ -91,7 +93,7 @@ def volume_title(scope: Scope) -> str:
     return f"{scope.owner}{scope.year}年度{TITLE}"
 
 
-class _Binding:
+class _VolumeBuilder:
     """Collects a volume's documents (`leaves`) and contents lines, adding each source once."""
 
     def __init__(self, scope: Scope, proofs: Sequence[Proof], progress: Progress) -> None:
@@ -108,13 +110,13 @@ class _Binding:
         self.done += 1
         self.progress(self.done, self.total, message)
 
-    def bind_item(self, found: Evidence) -> list[ContentsLine]:
-        """Add a checklist item's documents that are not in yet; return its contents lines."""
+    def add_item(self, found: Evidence) -> list[ContentsLine]:
+        """Add a checklist item's documents, if not yet added; return its contents lines."""
         item, lines = found.item, []
         for proof in found.proofs:
             if proof.code not in self.lines:
                 self.step(proof.name)
-                self.lines[proof.code] = list(self._bind_proof(proof, item.part or item.heading))
+                self.lines[proof.code] = list(self._add_proof(proof, item.part or item.heading))
             lines += self.lines[proof.code]
         if not lines:
             return [] if self.scope.home else [ContentsLine(item.heading, 2, note=NOT_BOUND)]
@@ -123,7 +125,7 @@ class _Binding:
             return [ContentsLine(item.heading, 2, lines[0].leaf), *lines[1:]]
         return [ContentsLine(item.heading, 2, lines[0].leaf), *lines]
 
-    def _bind_proof(self, proof: Proof, part: str) -> Iterator[ContentsLine]:
+    def _add_proof(self, proof: Proof, part: str) -> Iterator[ContentsLine]:
         contents = self._contents_of(proof) if proof.keys or self._book_of(proof) else ()
         meetings = self._sheets(BY_SLUG[ACTIVITIES], proof.meetings) if proof.meetings else ()
         news = [("活动的信息稿", _list_news(self.scope))] if proof.news else []
@@ -133,7 +135,7 @@ class _Binding:
             if name:
                 yield ContentsLine(name, 3, len(self.leaves) - 1)
 
-    def _book_of(self, proof: Proof) -> Book | None:
+    def _book_of(self, proof: Proof) -> RecordBook | None:
         return BOOKS_BY_SLUG.get(proof.code) if self.scope.home else None
 
     def _contents_of(self, proof: Proof) -> Iterator[tuple[str, Content]]:
@@ -144,7 +146,7 @@ class _Binding:
             else:
                 name = self.scope.township.wording(proof.name)
                 scope = replace(self.scope, year=proof.year) if proof.year else self.scope
-                yield name, build_bound_table(proof.register, scope, proof.keys)
+                yield name, build_volume_table(proof.register, scope, proof.keys)
             if proof.code == ACTIVITIES:
                 yield from self._sheets(proof.register, proof.keys - self.meetings)
             elif proof.register.event_kind:
@@ -171,7 +173,7 @@ class _Binding:
                 yield f"{_day_of(row.event)}　{clear(row.event.title)}", sheet
 
     def _is_bound_elsewhere(self, entry: RegisterRow) -> bool:
-        """Whether an event's sheet goes in another section, as a training's listed as activity."""
+        """Whether the event's record sheet is printed in another section of the volume."""
         activity = getattr(entry.shared, "activity", None) if self.meetings else None
         if activity and activity.pk in self.meetings:
             return entry.slug != ACTIVITIES
@@ -180,7 +182,7 @@ class _Binding:
 
 
 def _has_more_than_its_row(entry: RegisterRow) -> bool:
-    """Whether an event has files or a write-up, so that its sheet adds to its table row."""
+    """Whether an event has files or a write-up, so that a record sheet adds to its table row."""
     narrative = narrative_of(entry)
     return bool(narrative.story or narrative.is_bound or files_of(entry.shared))
 

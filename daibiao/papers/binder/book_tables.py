@@ -1,4 +1,4 @@
-"""Fill one of a home's books from its register's printed rows, or rule it as a blank form."""
+"""Print one of a deputies' home's record books from a register's rows, or as a blank form."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable
@@ -7,9 +7,9 @@ from typing import Any
 from daibiao.core.people.models import Mandate
 from daibiao.core.registers.register import Register
 from daibiao.office.exports.sheet import SheetPart
-from daibiao.papers.binder.books import Book
+from daibiao.papers.binder.books import RecordBook
 from daibiao.papers.binder.evidence import Scope
-from daibiao.papers.binder.tables import NUMBERED, READER, read_bound_rows
+from daibiao.papers.binder.tables import NUMBERED, READER, read_volume_rows
 from daibiao.records.catalogue import BY_SLUG
 from daibiao.records.events.models import Attendance, Presence, Way
 from daibiao.records.households.models import Household, Visit
@@ -20,10 +20,10 @@ BLANK_ROWS = 26  # two pages
 Cells = dict[int, str]  # by the key of a row
 
 
-def build_book(book: Book, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
+def build_book(book: RecordBook, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
     """Return a home's record book (簿册) as a table of the rows `keys`, or a blank form."""
     register, word = BY_SLUG[book.slug], scope.township.wording
-    printed, count = read_bound_rows(register, scope, keys)
+    printed, count = read_volume_rows(register, scope, keys)
     cells = {
         column.field: dict(zip(printed.keys, texts, strict=True))
         for column, *texts in zip(printed.columns, *printed.rows, strict=True)
@@ -58,7 +58,7 @@ def _levels(_: Register, scope: Scope, keys: Collection[int]) -> Cells:
 
 
 def _districts(_: Register, scope: Scope, keys: Collection[int]) -> Cells:
-    """Map each seat's key to its deputy's district, which may be stored on another seat."""
+    """Map each mandate's key to its deputy's district, which may be on another mandate."""
     seats = Mandate.objects.counted().filter(person__mandates__in=keys, district__isnull=False)
     begun = seats.exclude(started_on__gt=scope.period.last).select_related("district")
     districts = {seat.person_id: str(seat.district) for seat in begun.order_by("level", "pk")}

@@ -1,4 +1,4 @@
-"""The ten books (簿册) of a home: for each, its register and the columns that it prints."""
+"""Declare the ten printed record books (簿册) of a deputies' home: their registers and columns."""
 
 from dataclasses import dataclass
 
@@ -19,7 +19,7 @@ class BookColumn:
 
 
 @dataclass(frozen=True)
-class Book:
+class RecordBook:
     """One of the ten record books (簿册) of a deputies' home.
 
     `slug` is its register, and the regex `cue` finds it in the text of a county's standard.
@@ -43,7 +43,7 @@ _REMARK = BookColumn("event__remark", "备注", MEDIUM)
 
 # No book has a column for a resident's name, income or hardship: a household is a number.
 BOOKS = (
-    Book("deputies", "代表名册", "名册", (
+    RecordBook("deputies", "代表名册", "名册", (
         BookColumn("person__name", "姓名"),
         BookColumn("@levels", "代表层级"),
         BookColumn("group", "代表小组", MEDIUM),
@@ -51,14 +51,14 @@ BOOKS = (
         BookColumn("person__village", "所在村"),
         BookColumn("@district", "选区"),
     )),
-    Book("households", "联系户登记表", "联系户", (
+    RecordBook("households", "联系户登记表", "联系户", (
         BookColumn("@household", "户编号"),
         BookColumn("village", "所在村"),
         BookColumn("deputy", "联系代表"),
         BookColumn("since", "联系时间"),
         BookColumn("@visits", "本年联系次数"),
     )),
-    Book("visits", "走访联系登记簿", "走访|联系选民", (
+    RecordBook("visits", "走访联系登记簿", "走访|联系选民", (
         BookColumn("visited_on", "日期"),
         BookColumn("deputy", "代表"),
         BookColumn("companions", "同行代表", MEDIUM),
@@ -66,25 +66,25 @@ BOOKS = (
         BookColumn("@visited", "户编号"),
         BookColumn("form", "联系方式"),
     )),
-    Book("trainings", "学习培训登记簿", "学习|培训", (
+    RecordBook("trainings", "学习培训登记簿", "学习|培训", (
         _DAY, _PLACE, _SUBJECT, _CAME,
         BookColumn("deputies", "代表人数"),
         BookColumn("residents", "群众人数"),
         _REMARK,
     )),
-    Book("activities", "代表活动登记簿", "活动", (
+    RecordBook("activities", "代表活动登记簿", "活动", (
         _DAY, _PLACE, _SUBJECT, _CAME,
         BookColumn("present", "人数"),
         BookColumn("outcome", "成果", MEDIUM),
         _REMARK,
     )),
-    Book("inspections", "视察调研登记簿", "视察|调研", (
+    RecordBook("inspections", "视察调研登记簿", "视察|调研", (
         _DAY, BookColumn("kind", "方式"), _PLACE, _SUBJECT, _CAME,
         BookColumn("deputies", "人数"),
         BookColumn("opinions", "意见条数"),
         _REMARK,
     )),
-    Book("suggestions", "建议督办登记簿", "建议", (
+    RecordBook("suggestions", "建议督办登记簿", "建议", (
         BookColumn("received_on", "日期"),
         BookColumn("lead", "领衔代表"),
         BookColumn("title", "建议", WIDE),
@@ -95,14 +95,14 @@ BOOKS = (
         BookColumn("concluded_on", "办结日期"),
         BookColumn("satisfaction", "代表评价"),
     )),
-    Book("receptions", "接待选民登记簿", "接待", (
+    RecordBook("receptions", "接待选民登记簿", "接待", (
         _DAY,
         BookColumn("hours", "时段"),
         BookColumn("received_by", "接待代表", WIDE),
         BookColumn("visitors", "接待人次"),
         BookColumn("items", "意见条数"),
     )),
-    Book("opinions", "群众意见登记簿", "意见", (
+    RecordBook("opinions", "群众意见登记簿", "意见", (
         BookColumn("received_on", "日期"),
         BookColumn("deputy", "接待代表"),
         BookColumn("content", "反映事项", WIDE),
@@ -111,7 +111,7 @@ BOOKS = (
         BookColumn("result", "办理结果"),
         BookColumn("resulted_on", "办结时间"),
     )),
-    Book("deputy-reports", "代表述职登记簿", "述职", (
+    RecordBook("deputy-reports", "代表述职登记簿", "述职", (
         _DAY,
         BookColumn("deputy", "述职代表"),
         _PLACE,

@@ -1,4 +1,4 @@
-"""A checklist: items under part headings, each with the registers and papers that prove it.
+"""Parse and format an inspection checklist: its items, and the records that prove each.
 
 It is edited as text. A line without a colon is a part's heading; any other is an item:
 主席团会议：主席团会议记录，至少4次

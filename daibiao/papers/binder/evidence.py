@@ -1,4 +1,4 @@
-"""The rows and papers that prove a checklist's items, and what is missing."""
+"""Gather the records and documents that prove each inspection checklist item, and find gaps."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
@@ -25,7 +25,12 @@ from daibiao.office.dossier.overview import seats_in
 from daibiao.papers.binder.books import BOOKS_BY_SLUG, FURTHER_REGISTERS
 from daibiao.papers.binder.checklist import DOSSIERS, FOLLOW_UPS, PAPERS, PROOF_NAMES, Item
 from daibiao.papers.binder.home_rows import HomeRows
-from daibiao.papers.binder.loose_news import BULLETINS, loose_notes, texts_by_proof, wholly_struck
+from daibiao.papers.binder.loose_news import (
+    BULLETINS,
+    find_withheld_news,
+    loose_notes,
+    texts_by_proof,
+)
 from daibiao.papers.binder.news import mask_for_headings
 from daibiao.papers.reports.models import RecordNote, Report
 from daibiao.papers.reports.writing.sheet.public_gate import PublicGate
@@ -65,7 +70,7 @@ ROUTINE_EVENTS = (EventKind.RECEPTION, EventKind.DEPUTY_REPORT)
 
 @dataclass(frozen=True)
 class Scope:
-    """What a volume covers: a town's year up to `today`, or one home's part of it."""
+    """What an inspection volume covers: a town's year up to `today`, or one home's part of it."""
 
     township: Township
     year: int
@@ -78,7 +83,7 @@ class Scope:
 
     @cached_property
     def share(self) -> HomeRows:
-        """The filter for the home's rows in each register. Raises ValueError without a home."""
+        """The filters that select the home's rows. Raises ValueError without a home."""
         if self.home is None:
             raise ValueError(self)
         return HomeRows(self.home, self.period)
@@ -102,7 +107,7 @@ class Scope:
 
     @property
     def early_year_warning(self) -> str:
-        """What to tell the clerk if the year lies before the home's opening, else ""."""
+        """A warning for the clerk if the year lies before the home's opening, else ""."""
         if not (self.home and self.home.opened_on and self.home.opened_on.year > self.year):
             return ""
         opened = f"{self.home}是{self.home.opened_on.year}年挂牌的"
@@ -115,11 +120,12 @@ class Scope:
 
 @dataclass(frozen=True)
 class Proof:
-    """The documents of one type in PROOF_NAMES: `keys` of rows, signed reports or deputies.
+    """The documents of one type that prove a checklist item; `code` is a key of PROOF_NAMES.
 
-    Its `meetings` are keys of the activities that belong to it, such as a 述职会 or a 交办会. With
-    `is_written_up` the rows come mostly from news items, and may be fewer than the events held.
-    `texts` are keys of the notes whose news items are included here without a record sheet.
+    `keys` are the primary keys of its rows, signed reports or deputies, and `meetings` those of the
+    activities that belong to it, such as a 述职会. With `is_written_up` the rows come mostly from
+    news items, and may be fewer than the events held. `texts` are keys of the notes whose news
+    items are included here without a record sheet.
     """
 
     code: str
@@ -157,7 +163,7 @@ class Evidence:
 
     @property
     def gap(self) -> str:
-        """What is missing, or "" if there is enough."""
+        """A message on what the checklist item still lacks, or "" if its records suffice."""
         least, unit = self.item.least, self.item.unit
         if not self.proofs:
             return "没有指定台账，请另备材料"
@@ -179,7 +185,7 @@ class Evidence:
 
 
 @dataclass(frozen=True)
-class ThinEvent:
+class IncompleteEvent:
     """An event whose record sheet `lacks` photographs or names."""
 
     slug: str
@@ -253,9 +259,9 @@ def news_notes(scope: Scope, evidence: Sequence[Evidence]) -> list[RecordNote]:
     return [*notes, *loose]
 
 
-def count_struck_news(scope: Scope) -> int:
+def count_withheld_news(scope: Scope) -> int:
     """Return how many stand-alone news items are omitted because all their text is withheld."""
-    return 0 if scope.home else len(wholly_struck(scope.township, _loose_notes(scope)))
+    return 0 if scope.home else len(find_withheld_news(scope.township, _loose_notes(scope)))
 
 
 def _loose_notes(scope: Scope) -> list[RecordNote]:
@@ -273,7 +279,7 @@ def _meetings_by_proof(scope: Scope) -> dict[str, set[int]]:
     return meetings
 
 
-def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEvent]:
+def find_incomplete_events(scope: Scope, evidence: Sequence[Evidence]) -> list[IncompleteEvent]:
     """Return the volume's events that lack photographs or an attendance list, by date."""
     registers = {
         proof.code: (proof.register, proof.keys)
@@ -286,7 +292,7 @@ def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEve
     ).exclude(words__contains=SIGN_IN_SHEET)
     names = Attendance.objects.counted().filter(event=OuterRef("event"))
     names = names.exclude(way=Way.MENTIONED)
-    thin: dict[int, ThinEvent] = {}
+    thin: dict[int, IncompleteEvent] = {}
     for slug, (register, _) in registers.items():
         rows = rows_in_volume(register, scope).annotate(photos=Exists(photos), names=Exists(names))
         columns = ("pk", "event", "event__title", "event__held_on", "event__month_only")
@@ -296,12 +302,12 @@ def find_thin_events(scope: Scope, evidence: Sequence[Evidence]) -> list[ThinEve
             day = day_as_known(held_on, month_only=month_only) or held_on
             lacks = (*(() if has_photos else ("照片",)), *(() if has_names else ("参加人员名单",)))
             if lacks:
-                thin.setdefault(event, ThinEvent(slug, key, title, day, lacks))
+                thin.setdefault(event, IncompleteEvent(slug, key, title, day, lacks))
     return sorted(thin.values(), key=lambda event: event.day)
 
 
 def deputies_proof(scope: Scope) -> Proof:
-    """The deputies who held a seat in the period; for a home, those of them who belong to it."""
+    """Return the deputies in office in the period, or a home's, as proof for a checklist item."""
     persons = {seat.person_id for seat in seats_in(scope.township, scope.period)}
     if scope.home:
         persons &= {member.person.pk for member in scope.share.members}
@@ -309,7 +315,7 @@ def deputies_proof(scope: Scope) -> Proof:
 
 
 def follow_ups_proof(scope: Scope) -> Proof:
-    """The follow-ups of the town's ledger; a home has none."""
+    """Return the period's follow-up tasks as proof for a checklist item; a home has none."""
     ledger = [] if scope.home else ledger_of(scope.township, scope.period)
     return Proof(FOLLOW_UPS, frozenset(history.item.pk for history, _ in ledger))
 
@@ -347,15 +353,15 @@ def _has_field(register: Register, name: str) -> bool:
 
 
 def events_with_news(scope: Scope) -> QuerySet[Event]:
-    """Return the events whose own news item counts in 简报信息."""
+    """Return the period's events that count as having a news item of their own, by date."""
     towns = Township.objects.filter(pk=scope.township.pk)
     return NEWS_ITEMS.rows(towns, scope.period).order_by("held_on", "pk")
 
 
 def _paper_proofs(scope: Scope) -> dict[str, Proof]:
-    """Map each paper type's code to the year's signed reports and its count of drafts.
+    """Return, by type of report, the year's signed reports and the number of unsigned ones.
 
-    A report renewed from last year's has no type, and is matched by its name.
+    A report made from last year's has no type, and is matched by its name.
     """
     reports = Report.objects.filter(township=scope.township, year=scope.year).order_by()
     rows = list(

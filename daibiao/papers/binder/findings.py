@@ -1,4 +1,4 @@
-"""What a home's records say of each subject that a standard can name."""
+"""Check the requirements of a standard for deputies' homes against one home's records."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -30,7 +30,7 @@ class State(StrEnum):
 
 @dataclass(frozen=True)
 class Fact:
-    """A line of evidence, linked to the home's record `book` or else to the list of `register`."""
+    """A sentence of evidence, with the slug of the record `book` or `register` that shows it."""
 
     text: str
     book: str = ""
@@ -39,7 +39,10 @@ class Fact:
 
 @dataclass(frozen=True)
 class Action:
-    """A link to mend a gap; `target` is a register's slug, "home", "rota", "rules" or "boards"."""
+    """A link to the page where a missing requirement can be supplied.
+
+    `target` is a register's slug, "home", "rota", "rules" or "boards".
+    """
 
     label: str
     target: str
@@ -126,7 +129,10 @@ class HomeFindings:
         return _found(facts, "" if facts else "本年没有记录", Action("照实补登", named[0].slug))
 
     def of_board(self, name: str) -> Finding:
-        """Return HAS if the named board hangs or is a rule on the board 工作制度; else UNSEEN."""
+        """Return whether the records show the named wall board as hanging: HAS or else UNSEEN.
+
+        A rule printed on the board of house rules (工作制度) counts too.
+        """
         rules = self.walls.rules(self.home) if BoardKind.RULES.label in self._hanging else None
         if name in {*self._hanging, *(rule.name for rule in (rules.rules if rules else ()))}:
             return Finding(State.HAS, (Fact("已登记上墙", register="wall-boards"),))

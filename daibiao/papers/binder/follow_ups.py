@@ -1,4 +1,4 @@
-"""The ledger of follow-ups (交办事项台账) as a printed table."""
+"""Print the list of follow-up tasks handed to government units (交办事项台账) as a table."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -22,7 +22,9 @@ def build_ledger(
     """Return the masked table of follow-up tasks, dated `as_of` or else at the period's end."""
     mask = mask_for_outside(scope.township)
     rows = [(str(number), *map(mask, _cells(*entry))) for number, entry in enumerate(ledger, 1)]
-    earlier = sum((one.item.handed_over_on or date.max) < scope.period.first for one, _ in ledger)
+    earlier = sum(
+        (history.item.handed_over_on or date.max) < scope.period.first for history, _ in ledger
+    )
     count = f"共{len(rows)}项" + (f"，其中往年交办{earlier}项" if earlier else "")
     return PrintedRegister(
         title=f"{scope.township.name}{scope.year}年交办事项台账",
@@ -41,7 +43,7 @@ def build_ledger(
 
 def _cells(history: History, source: SourceRecord) -> tuple[str, ...]:
     item = history.item
-    notes = [f"{_day(one.taken_on)}{one}" for one in history.steps if one.verb in CHANGES_TERMS]
+    notes = [f"{_day(step.taken_on)}{step}" for step in history.steps if step.verb in CHANGES_TERMS]
     notes.append(item.outcome)
     if item.closed_on:
         notes.append(f"{_day(item.closed_on)}销号")

@@ -1,4 +1,4 @@
-"""Which rows of a register are a home's: those that name it, its groups or its deputies.
+"""Select a register's rows that concern one deputies' home, its groups or its deputies.
 
 The town's own home also takes the rows that belong to no home.
 """
@@ -37,7 +37,7 @@ class HomeRows:
         return serves_whole_office(self.home, self.period.last)
 
     def condition(self, register: Register) -> Q:
-        """Return the filter for the home's rows."""
+        """Return the query filter for the register's rows that concern the home."""
         home, slug = self.home, register.slug
         groups = Group.objects.filter(had_value(Group, "home", [home.pk], self.period.last))
         if slug in DEPUTY_FIELDS:

@@ -1,4 +1,4 @@
-"""A home's whole set for an inspection, as the files of a ZIP: boards, books and the checklist."""
+"""Write the files that a deputies' home needs for an inspection: boards, books and checklist."""
 
 from collections.abc import Iterable, Sequence
 from io import BytesIO
@@ -8,7 +8,7 @@ from daibiao.core.places.models import Home
 from daibiao.lib.file_names import safe_file_name
 from daibiao.lib.text_filter import filtering_text
 from daibiao.papers.binder.book_tables import build_book
-from daibiao.papers.binder.books import BOOKS, Book
+from daibiao.papers.binder.books import BOOKS, RecordBook
 from daibiao.papers.binder.evidence import Evidence, Scope, gather_evidence
 from daibiao.papers.binder.inspection import build_checklist, inspect_home
 from daibiao.papers.binder.output import WRITERS, mask_for_volume
@@ -28,7 +28,10 @@ CODE_ADVICE = "二维码请勿改色、缩小；上墙前请用手机扫一次�
 
 
 def write_set(scope: Scope, boards: Sequence[Board], size: Size) -> list[File]:
-    """Return the files for the printed `boards` and the home's year. Raises PdfUnavailable."""
+    """Return a home's inspection files: `boards`, record books, checklist.
+
+    Raises PdfUnavailable.
+    """
     home, evidence = scope.share.home, gather_evidence(scope, ())
     mask = mask_for_volume(scope, evidence)
     names = [f"{number}-{board.kind.label}.pdf" for number, board in enumerate(boards, 1)]
@@ -49,7 +52,7 @@ def write_set(scope: Scope, boards: Sequence[Board], size: Size) -> list[File]:
     return files
 
 
-def write_book(book: Book, scope: Scope, ending: str) -> bytes:
+def write_book(book: RecordBook, scope: Scope, ending: str) -> bytes:
     """Return one record book with its cover as a file. Raises PdfUnavailable.
 
     `ending` is the file extension, a key of WRITERS.
@@ -69,15 +72,20 @@ def zip_files(files: Iterable[File]) -> bytes:
 
 
 def set_name(owner: object, year: int) -> str:
-    """Return the name of the ZIP of a home, or of all homes of a town."""
+    """Return the file name of the ZIP of inspection files for one home, or for all of a town's."""
     return f"{safe_file_name(f'{owner}{year}年迎检材料')}.zip"
 
 
-def _keys_of(book: Book, evidence: Sequence[Evidence]) -> frozenset[int]:
-    return next(proof.keys for one in evidence for proof in one.proofs if proof.code == book.slug)
+def _keys_of(book: RecordBook, evidence: Sequence[Evidence]) -> frozenset[int]:
+    return next(
+        proof.keys
+        for item_evidence in evidence
+        for proof in item_evidence.proofs
+        if proof.code == book.slug
+    )
 
 
-def _bind(book: Book, scope: Scope, keys: frozenset[int]) -> Volume:
+def _bind(book: RecordBook, scope: Scope, keys: frozenset[int]) -> Volume:
     table = build_book(book, scope, keys)
     cover = Cover(scope.owner, book.title, f"{scope.year}年度", (scope.township.office,))
     return Volume(table.title, (Leaf(table, book.title),), cover)

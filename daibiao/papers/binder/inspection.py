@@ -1,4 +1,4 @@
-"""A home's standard, item by item: what proves it, what is missing, or that somebody must look."""
+"""Check a deputies' home against each item of its standard: proved, missing or to be visited."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -41,17 +41,17 @@ class Inspection:
 
     @property
     def standard(self) -> str:
-        return "、".join(dict.fromkeys(one.item.standard.name for one in self.items))
+        return "、".join(dict.fromkeys(inspected.item.standard.name for inspected in self.items))
 
     @property
     def summary(self) -> str:
-        """Return words such as 6项有，3项需补."""
-        states = Counter(one.finding.state for one in self.items)
+        """A Chinese phrase that counts the standard's items by their result."""
+        states = Counter(inspected.finding.state for inspected in self.items)
         return "，".join(f"{states[state]}项{state}" for state in State if states[state])
 
     @property
     def open_items(self) -> list[InspectedItem]:
-        return [one for one in self.items if one.finding.state is not State.HAS]
+        return [inspected for inspected in self.items if inspected.finding.state is not State.HAS]
 
 
 def inspect_home(scope: Scope, walls: Walls | None = None) -> Inspection:
@@ -113,7 +113,7 @@ def _with_check(
 
 
 def build_checklist(inspection: Inspection, scope: Scope) -> PrintedRegister:
-    """Return the items as a table, without points."""
+    """Return a home's results on each item of its standard as a printable table."""
     headings: Sequence[str] = ("标准条目", "情况", "依据", "待补事项")
     return PrintedRegister(
         title=f"{scope.owner}标准对照表",
@@ -125,11 +125,11 @@ def build_checklist(inspection: Inspection, scope: Scope) -> PrintedRegister:
         columns=tuple(PrintedColumn(heading=heading) for heading in headings),
         rows=tuple(
             (
-                one.item.text,
-                one.finding.state.value,
-                "，".join(fact.text for fact in one.finding.facts),
-                LOOK if one.finding.state is State.UNSEEN else one.finding.lack,
+                inspected.item.text,
+                inspected.finding.state.value,
+                "，".join(fact.text for fact in inspected.finding.facts),
+                LOOK if inspected.finding.state is State.UNSEEN else inspected.finding.lack,
             )
-            for one in inspection.items
+            for inspected in inspection.items
         ),
     )

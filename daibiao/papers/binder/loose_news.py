@@ -1,4 +1,4 @@
-"""The news items that no event's record sheet carries: stories, and those without a record."""
+"""Find and print the news items of the inspection volume that belong to no event's sheet."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
@@ -30,7 +30,7 @@ def loose_notes(town: Township, year: int, bulletins: QuerySet[Any, Any]) -> lis
     return [*RecordNote.objects.filter(is_loose, township=town).exclude(material="")]
 
 
-def wholly_struck(town: Township, notes: Iterable[RecordNote]) -> list[RecordNote]:
+def find_withheld_news(town: Township, notes: Iterable[RecordNote]) -> list[RecordNote]:
     """Return the reviewed notes whose news item has every sentence withheld."""
     released = [note for note in notes if note.is_released]
     if not released:
@@ -46,7 +46,7 @@ def texts_by_proof(
 
     The section follows the subject that the clerk chose, and is otherwise 简报.
     """
-    keys, struck = defaultdict(list), wholly_struck(town, notes)
+    keys, struck = defaultdict(list), find_withheld_news(town, notes)
     for note in (note for note in notes if note.is_released and note not in struck):
         proof = PROOF_OF_PART.get(note.part, "")
         keys[proof if proof in proofs else BULLETINS].append(note.pk)

@@ -1,4 +1,4 @@
-"""A place's checklist for inspections, and the mark on an event that was reported upwards."""
+"""Models of inspection checklists, and of events reported to the province's platform."""
 
 from django.db import models
 from django.db.models import Q
@@ -9,7 +9,7 @@ from daibiao.records.events.models import Event
 
 
 class Checklist(SealingModel):
-    """The checklist of a township or a county; `items` are as `checklist.as_stored` gives them.
+    """A township's or county's inspection checklist; `items` come from `checklist.as_stored`.
 
     A county's stays `is_handed_down` when its only town takes it along to another server.
     """
@@ -43,7 +43,7 @@ class Checklist(SealingModel):
 
 
 class PlatformMark(models.Model):
-    """The office has entered the event into the province's platform (已报)."""
+    """A note that the office has entered an event into the province's platform (已报)."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     event = models.OneToOneField(

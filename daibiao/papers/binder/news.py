@@ -1,4 +1,4 @@
-"""An event's story and news item, as they were stored."""
+"""Load an event's write-up and news item for printing, and mask the residents in them."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -83,7 +83,7 @@ def narrative_of(entry: RegisterRow) -> Narrative:
     return Narrative(story, *(drafted or split_headline(note.material)), is_pasted=not drafted)
 
 
-def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
+def unreviewed_paragraphs(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
     """Return the paragraphs of an event's unreviewed pasted text, with residents masked.
 
     Return () if an approved news item exists, or if the viewer may not read pasted originals.
@@ -95,7 +95,7 @@ def unbound_account(entry: RegisterRow, viewer: Author) -> tuple[str, ...]:
         return ()
     text = ClearedNews.of(note, ResidentNames(towns_of(entry.township))).text
     # Marks in the middle would break up the account, so one line at its end stands for all gaps.
-    paragraphs = (one.replace(OMISSION, "") for one in split_headline(text)[1])
+    paragraphs = (paragraph.replace(OMISSION, "") for paragraph in split_headline(text)[1])
     return (*filter(None, paragraphs), *([SOME_LEFT_OUT] if OMISSION in text else []))
 
 

@@ -1,4 +1,4 @@
-"""Write the volume or one record sheet as PDF or Word, for a reader outside the office."""
+"""Write the inspection volume or one event's record sheet as PDF or Word, masked for outsiders."""
 
 from collections.abc import Callable, Sequence
 from functools import cache
@@ -12,7 +12,7 @@ from daibiao.office.exports.cell_formatter import CellFormatter
 from daibiao.office.exports.rows import namesakes
 from daibiao.papers.binder.assembly import Progress, assemble_volume
 from daibiao.papers.binder.evidence import Evidence, Scope
-from daibiao.papers.binder.news import mask_for_events, unbound_account
+from daibiao.papers.binder.news import mask_for_events, unreviewed_paragraphs
 from daibiao.papers.binder.sheets import build_record_sheet
 from daibiao.papers.binder.story_names import mask_for_stories
 from daibiao.records.catalogue.reader import mask_for_outside
@@ -44,7 +44,7 @@ def write_volume(
 
 
 def mask_for_volume(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[str], str]:
-    """Return the filter that hides residents and private matters in what is bound."""
+    """Return a function that masks residents and private matters in the volume's text."""
     of_stories, of_residents = mask_for_stories(scope, evidence), mask_for_outside(scope.township)
     return cache(lambda text: of_residents(of_stories(scope.mask_headings(text))))
 
@@ -55,7 +55,9 @@ def write_record_sheet(entry: RegisterRow, ending: str, viewer: Author | None = 
     A `viewer` who may read pasted text also gets the pasted account that is not yet reviewed.
     """
     showing = CellFormatter(year=entry.year, namesakes=namesakes(entry.township))
-    sheet = build_record_sheet(entry, showing, unbound_account(entry, viewer) if viewer else ())
+    sheet = build_record_sheet(
+        entry, showing, unreviewed_paragraphs(entry, viewer) if viewer else ()
+    )
     volume = Volume(entry.shared.title, (Leaf(sheet),))
     return _write(volume, ending, mask_for_events(entry.township, [entry.shared.pk]))
 

@@ -1,4 +1,4 @@
-"""An event's texts and photographs, for retyping into the province's platform (报上级平台)."""
+"""Prepare an event's texts and photographs for entry into the province's platform."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -45,7 +45,7 @@ def platform_fields(entry: RegisterRow, viewer: Author) -> dict[str, str]:
 
 
 def _own_deputies(entry: RegisterRow) -> str:
-    """The deputies whom the row itself names, where no roll is called."""
+    """Return the deputies named in a reception or a deputy's report, which have no roll call."""
     if isinstance(entry.row, Reception):
         return "、".join(person.name for person in entry.row.received_by.all())
     return entry.row.deputy.name if entry.slug == "deputy-reports" else ""

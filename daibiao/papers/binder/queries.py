@@ -1,4 +1,4 @@
-"""The checklist that holds for a place, and an event's mark of having been reported."""
+"""Look up a township's or county's inspection checklist, and whether an event was reported."""
 
 from dataclasses import replace
 
@@ -17,7 +17,7 @@ from daibiao.records.events.models import Event
 
 
 def own_checklists(place: Township | County) -> QuerySet[Checklist]:
-    """Return what the place itself has stored, and may change."""
+    """Return the checklists stored for this township or county itself, which it may change."""
     if isinstance(place, County):
         return Checklist.objects.filter(county=place)
     return Checklist.objects.filter(township=place)
@@ -32,7 +32,7 @@ def checklists_for(place: Township | County) -> list[Checklist]:
 
 
 def items_in_force(checklists: list[Checklist], place: Township | County) -> list[Item]:
-    """Return the items of the first checklist given, or else of the built-in default."""
+    """Return the items of the first checklist given, or else of the built-in checklist."""
     if checklists:
         return from_stored(checklists[0].items)
     if isinstance(place, County):

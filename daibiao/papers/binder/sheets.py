@@ -1,4 +1,4 @@
-"""An event as a record sheet (活动记录表). What is not recorded is left out."""
+"""Lay out one event as a printed record sheet (活动记录表), omitting what is not recorded."""
 
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -86,7 +86,7 @@ def build_record_sheet(
 
 
 def _without_name_lists(account: Sequence[str]) -> list[str]:
-    """Return the paragraphs without 参加：… and 请假：…, for which the sheet has rows."""
+    """Return the paragraphs without lists of attendees and absentees, which have their own rows."""
     paragraphs = (ROLL.sub("", text).replace("。。", "。").lstrip("。") for text in account)
     return [text for text in paragraphs if text]
 
@@ -151,7 +151,7 @@ def _facts(
 
 
 def _in_pairs(facts: Sequence[Fact]) -> Iterator[tuple[Fact, ...]]:
-    """Put two short facts that follow each other into one row."""
+    """Yield a record sheet's rows: two short (label, text) pairs side by side, or a single one."""
     waiting: Fact | None = None
     for fact in facts:
         is_short = text_width(fact[1]) <= MAX_HALF_ROW_CHARS and "\n" not in fact[1]

@@ -1,4 +1,4 @@
-"""Find and mask the possible residents and private matters in the volume's stories and opinions."""
+"""Find and mask residents' names and private matters in the inspection volume's free texts."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -23,7 +23,7 @@ _CLAUSE = re.compile(r"[\w.%、]+")
 
 
 @dataclass(frozen=True)
-class NamingStory:
+class SensitiveRecord:
     """A record whose text has possible residents' `names` or `private` clauses to hide."""
 
     slug: str
@@ -32,7 +32,7 @@ class NamingStory:
     private: tuple[str, ...] = ()
 
 
-def find_naming_stories(scope: Scope, evidence: Sequence[Evidence]) -> list[NamingStory]:
+def find_naming_stories(scope: Scope, evidence: Sequence[Evidence]) -> list[SensitiveRecord]:
     keys = {
         proof.code: proof.keys
         for found in evidence
@@ -45,7 +45,7 @@ def find_naming_stories(scope: Scope, evidence: Sequence[Evidence]) -> list[Nami
         text = "\n".join(filter(None, parts))
         found = possible_residents(text, facts.public_names) if row in keys[slug] else ()
         if names := tuple(name for name in found if name not in facts.residents.people.shown_words):
-            stories.append(NamingStory(slug, row, names))
+            stories.append(SensitiveRecord(slug, row, names))
     return [*stories, *_naming_opinions(evidence, facts)]
 
 
@@ -64,7 +64,7 @@ def mask_for_stories(scope: Scope, evidence: Sequence[Evidence]) -> Callable[[st
     return mask
 
 
-def _naming_opinions(evidence: Sequence[Evidence], facts: ReportFacts) -> Iterator[NamingStory]:
+def _naming_opinions(evidence: Sequence[Evidence], facts: ReportFacts) -> Iterator[SensitiveRecord]:
     """Yield the printed opinions that have a private clause or a name that no record holds."""
     proofs = (proof for found in evidence for proof in found.proofs)
     printed = {key for proof in proofs if proof.code == OPINIONS for key in proof.keys}
@@ -74,4 +74,4 @@ def _naming_opinions(evidence: Sequence[Evidence], facts: ReportFacts) -> Iterat
         names = tuple(n.text for n in text.names if n.is_held and n.text not in text.recorded)
         private = tuple(filter(is_private_matter, _CLAUSE.findall("\n".join(parts))))
         if names or private:
-            yield NamingStory(OPINIONS, key, names, private)
+            yield SensitiveRecord(OPINIONS, key, names, private)

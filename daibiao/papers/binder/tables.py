@@ -1,4 +1,4 @@
-"""A register as a printed table: whole, or with only what a bound volume may and need show."""
+"""Print a register as a table, either whole or reduced to what inspectors may see."""
 
 from dataclasses import replace
 
@@ -26,7 +26,7 @@ FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "�
 def build_printout(
     register: Register, town: Township, year: int | None, printed: PrintedRows
 ) -> PrintedRegister:
-    """Add the title, header lines and row numbers to the printed rows."""
+    """Return a register's rows as a printable table with title, header lines and row numbers."""
     when = f"年度：{year}年" if year else f"截至：{format_day(timezone.localdate())}"
     names = (register.day, register.title, register.title.rpartition("__")[0])
     return PrintedRegister(
@@ -38,7 +38,7 @@ def build_printout(
 
 
 def form_title(name: str) -> str:
-    """Return the form's title: 人代会 becomes 人代会登记表."""
+    """Return a register's name as the title of a printed form, adding 登记表 if needed."""
     return name if name.endswith(FORM_SUFFIXES) else f"{name}登记表"
 
 
@@ -56,7 +56,7 @@ def unit_of(column: Column) -> str:
     return column.unit or ("元" if column.kind is Kind.MONEY else "")
 
 
-def read_bound_rows(
+def read_volume_rows(
     register: Register, scope: Scope, keys: frozenset[int]
 ) -> tuple[PrintedRows, str]:
     """Return a register's rows redacted for outsiders, and a line with their count (共12条).
@@ -78,10 +78,10 @@ def read_bound_rows(
     return replace(printed, rows=rows), count
 
 
-def build_bound_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
+def build_volume_table(register: Register, scope: Scope, keys: frozenset[int]) -> PrintedRegister:
     """Return a register's table for the volume, without empty columns and private ones."""
     town = scope.township
-    printed, count = read_bound_rows(register, scope, keys)
+    printed, count = read_volume_rows(register, scope, keys)
     shown = [
         at
         for at, column in enumerate(printed.columns)

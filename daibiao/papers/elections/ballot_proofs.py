@@ -1,4 +1,4 @@
-"""Ballots for printing, which need two proofreaders and no glyph missing from the fonts."""
+"""Check ballots before printing: each needs two proofreaders and every glyph in the fonts."""
 
 from dataclasses import dataclass, replace
 
@@ -26,24 +26,24 @@ class BallotProof:
         return len(self.readers) > 1 and not self.missing
 
 
-def load_ballot_proof(occasion: PaperContext, poll: Poll) -> BallotProof:
-    """Return the ballot with those proofreaders who confirmed its current text."""
-    form = build_ballot(occasion, vote_of(occasion, poll))
+def load_ballot_proof(context: PaperContext, poll: Poll) -> BallotProof:
+    """Return a voting round's ballot, with the proofreaders who confirmed its current text."""
+    form = build_ballot(context, vote_of(context, poll))
     digest = digest_of(form)
     readers = tuple(proof.name for proof in poll.proofs.all() if proof.digest == digest)
     names = "".join(str(candidate) for candidate in poll.candidates.all())
     return BallotProof(form, digest, readers, tuple(missing_glyphs(names)))
 
 
-def ballots_to_print(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def ballots_to_print(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return each district's ballot, marked 校样 until two people have proofread its names."""
-    return tuple(_ballot_or_proof(occasion, contest) for contest in occasion.contests)
+    return tuple(_ballot_or_proof(context, contest) for contest in context.contests)
 
 
-def _ballot_or_proof(occasion: PaperContext, contest: Contest) -> PrintedForm:
-    form = build_ballot(occasion, next_vote(occasion, contest))
+def _ballot_or_proof(context: PaperContext, contest: Contest) -> PrintedForm:
+    form = build_ballot(context, next_vote(context, contest))
     upcoming = [
-        poll for poll in occasion.records.polls.get(contest.pk, []) if poll.declared_on is None
+        poll for poll in context.records.polls.get(contest.pk, []) if poll.declared_on is None
     ]
     if upcoming and may_print(upcoming[0], digest_of(form)):
         return form

@@ -38,7 +38,7 @@ def day(value: date | None) -> str:
 
 
 def days(first: date, last: date) -> str:
-    """Format a day or a range of days: 2027年1月20日至22日."""
+    """Format a day, or a range of days without repeating the year and month."""
     if first == last:
         return day(first)
     is_same_month = (first.year, first.month) == (last.year, last.month)
@@ -106,16 +106,14 @@ def _unbreakable_width(text: str) -> float:
     return max(map(text_width, parts)) + (len(parts) > 1) + gap * 0.6
 
 
-def notice(
-    occasion: PaperContext, subject: str, blocks: Iterable[Block], issuer: str = ""
-) -> Paper:
-    number = f"（第{occasion.number}号）" if occasion.number else ""
+def notice(context: PaperContext, subject: str, blocks: Iterable[Block], issuer: str = "") -> Paper:
+    number = f"（第{context.number}号）" if context.number else ""
     return Paper(
-        title=line(f"{issuer or occasion.committee}\n{subject}"),
+        title=line(f"{issuer or context.committee}\n{subject}"),
         subtitles=(line(number),) if number else (),
         blocks=(*blocks, body("特此公告。")),
-        issuer=line(issuer or occasion.committee),
-        issued_on=line(day(occasion.on)),
+        issuer=line(issuer or context.committee),
+        issued_on=line(day(context.on)),
         is_sealed=True,
     )
 
@@ -134,7 +132,7 @@ def facts(candidate: Candidate) -> tuple[str, ...]:
 
 
 def describe_nominators(candidate: Candidate) -> str:
-    """Return who nominated the candidate, such as 选民12人联名."""
+    """Return who nominated the candidate: a party, an organisation or a number of voters."""
     if candidate.proposed_by == ProposedBy.VOTERS:
         signers = {signer.key for signer in read_signers(candidate.proposers)}
         return f"选民{len(signers)}人联名" if signers else "选民联名"

@@ -1,4 +1,4 @@
-"""The one list of the notices and forms of an election, in the order in which they are needed."""
+"""List all notices and forms of an election, in the order in which they are needed."""
 
 from daibiao.papers.elections import (
     forms_results,

@@ -80,7 +80,11 @@ def _read_box(
     """
     (district, box_name), first = key, lines[0]
     own = [station for station in stations if district in ("", station.contest.number)]
-    matches = [one for one in own if plain(box_name) in {plain(one.place), plain(str(one)), ""}]
+    matches = [
+        station
+        for station in own
+        if plain(box_name) in {plain(station.place), plain(str(station)), ""}
+    ]
     station = matches[0] if len(matches) == 1 else None
     values: dict[str, Any] = {"station": str(station.pk) if station else ""}
     standing = [line for line in lines if not line.doubt]

@@ -85,7 +85,7 @@ def _read_district(lines: list[ListLine], context: ListContext) -> PreviewEntry:
     """Return the import preview of one district; any further rows only add their villages."""
     line = lines[0]
     (cells, flaws), number = DISTRICTS.values_of(line), _number_of(line)
-    names = names_in("、".join(dict.fromkeys(str(one.raw.get("villages", "")) for one in lines)))
+    names = names_in("、".join(dict.fromkeys(str(line.raw.get("villages", "")) for line in lines)))
     values: dict[str, Any] = {name: str(cells[name] or "") for name in TEXT_FIELDS}
     values |= {name: int(cells[name]) for name in COUNT_FIELDS if cells[name] is not None}
     values |= {
@@ -102,7 +102,7 @@ def _read_district(lines: list[ListLine], context: ListContext) -> PreviewEntry:
         values["name"] = ""
     existing = context.contests.get(number)
     notes = [f"{summary}，这一栏先空着" for _, summary in flaws]
-    notes += [f"第{one.number}行也是这个选区，只取了其中的村" for one in lines[1:]]
+    notes += [f"第{line.number}行也是这个选区，只取了其中的村" for line in lines[1:]]
     if existing:
         notes.append(f"已经登记过{existing}，按这一行更新")
     facts = (

@@ -1,4 +1,4 @@
-"""Papers after the vote: letters, certificates, the credentials report, statistics and summary."""
+"""Build the documents that follow a vote: letters, certificates, reports and statistics."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -52,41 +52,41 @@ def _join_papers(pages: Sequence[Paper]) -> Paper:
     return replace(pages[0], annexes=tuple(pages[1:]))
 
 
-def build_winner_letters(occasion: PaperContext) -> Paper:
+def build_winner_letters(context: PaperContext) -> Paper:
     """Return a 当选通知书 for each elected deputy, in one paper; a blank one if there are none."""
     elected = [
         (str(c), str(candidate))
-        for c in occasion.contests
-        for candidate in occasion.records.elected(c)
+        for c in context.contests
+        for candidate in context.records.elected(c)
     ]
-    return _join_papers([_letter(occasion, *pair) for pair in elected or [("第＿＿选区", BLANK)]])
+    return _join_papers([_letter(context, *pair) for pair in elected or [("第＿＿选区", BLANK)]])
 
 
-def _letter(occasion: PaperContext, district: str, name: str) -> Paper:
+def _letter(context: PaperContext, district: str, name: str) -> Paper:
     return Paper(
         title=line("当选通知书"),
         addressee=line(f"{name}同志："),
         blocks=(
             body(
-                f"您已由{district}选民选举为{occasion.congress}代表。代表资格经代表资格审查委员会"
-                f"审查、{occasion.confirmer}确认并公布名单后，依法履行代表职责。"
+                f"您已由{district}选民选举为{context.congress}代表。代表资格经代表资格审查委员会"
+                f"审查、{context.confirmer}确认并公布名单后，依法履行代表职责。"
             ),
-            body(f"请把代表登记表和照片交{occasion.kind}人大办公室。"),
+            body(f"请把代表登记表和照片交{context.kind}人大办公室。"),
             body("特此通知。"),
         ),
-        issuer=line(occasion.committee),
-        issued_on=line(day(occasion.on)),
+        issuer=line(context.committee),
+        issued_on=line(day(context.on)),
         is_sealed=True,
     )
 
 
-def build_certificates(occasion: PaperContext) -> Paper:
-    """A certificate for everybody whose credentials are confirmed; a blank one before that."""
-    records = occasion.records
+def build_certificates(context: PaperContext) -> Paper:
+    """Return a certificate of election for each confirmed winner; a blank one if there is none."""
+    records = context.records
     rows = [
         (str(contest), str(candidate), day(records.credentials[candidate.pk].confirmed_on))
         for contest, candidate in confirmed_winners(records)
-        if contest in occasion.contests
+        if contest in context.contests
     ]
     return _join_papers(
         [
@@ -95,10 +95,10 @@ def build_certificates(occasion: PaperContext) -> Paper:
                 title=line("代表当选证书"),
                 addressee=line(f"{name}同志："),
                 blocks=(
-                    body(f"您在{district}依法当选为{occasion.congress}代表，代表资格经确认有效。"),
+                    body(f"您在{district}依法当选为{context.congress}代表，代表资格经确认有效。"),
                     body("特发此证。"),
                 ),
-                issuer=line(occasion.presidium),
+                issuer=line(context.presidium),
                 issued_on=line(on),
                 is_sealed=True,
             )
@@ -107,9 +107,9 @@ def build_certificates(occasion: PaperContext) -> Paper:
     )
 
 
-def build_credentials_report(occasion: PaperContext) -> Paper:
-    """The report of the credentials committee to the presidium (选举法 47)."""
-    records = occasion.records
+def build_credentials_report(context: PaperContext) -> Paper:
+    """Return the credentials committee's report to the presidium (Election Law, article 47)."""
+    records = context.records
     elected = [
         (contest, candidate, records.credentials.get(candidate.pk))
         for contest, candidate in records.every_elected
@@ -129,11 +129,11 @@ def build_credentials_report(occasion: PaperContext) -> Paper:
     ]
     days = [checked.reported_on for _, _, checked in elected if checked and checked.reported_on]
     return Paper(
-        title=line(f"关于{occasion.congress}代表资格的审查报告"),
-        addressee=line(f"{occasion.presidium}："),
+        title=line(f"关于{context.congress}代表资格的审查报告"),
+        addressee=line(f"{context.presidium}："),
         blocks=(
             body(
-                f"{occasion.congress}代表选举，应选代表{seats}名，"
+                f"{context.congress}代表选举，应选代表{seats}名，"
                 f"当选{len(elected)}名。代表资格审查委员会依照{LAW}第四十七条的规定，对当选代表是否符合"
                 "宪法、法律规定的代表的基本条件，选举是否符合法律规定的程序，以及是否存在破坏选举和其他"
                 "当选无效的违法行为进行了审查。经审查，",
@@ -144,17 +144,17 @@ def build_credentials_report(occasion: PaperContext) -> Paper:
             table(("选区", "姓名", "审查意见"), rows),
             body("以上报告，请予审议。"),
         ),
-        issuer=line(f"{occasion.town}人民代表大会代表资格审查委员会"),
-        issued_on=line(day(max(days, default=occasion.on))),
+        issuer=line(f"{context.town}人民代表大会代表资格审查委员会"),
+        issued_on=line(day(max(days, default=context.on))),
     )
 
 
-def statistics(occasion: PaperContext) -> Roll:
-    """Return a table of each district and the total, whose rate is computed from the sums."""
-    by_district = compute_statistics(occasion.records)
+def statistics(context: PaperContext) -> Roll:
+    """Return the election's statistics as a table with a row for each district and a total."""
+    by_district = compute_statistics(context.records)
     rows = [
         _statistics_row(str(contest), by_district[contest.pk])
-        for contest in occasion.records.contests
+        for contest in context.records.contests
     ]
     total = sum_statistics(by_district.values())
     columns = (
@@ -164,7 +164,7 @@ def statistics(occasion: PaperContext) -> Roll:
     )
     return Roll(
         title="换届选举统计表",
-        lines=(f"填报单位：{occasion.town}", f"选举日：{day(occasion.election.day)}"),
+        lines=(f"填报单位：{context.town}", f"选举日：{day(context.election.day)}"),
         columns=columns,
         rows=(*rows, _statistics_row("合计", total)),
     )
@@ -176,11 +176,11 @@ def _statistics_row(name: str, statistics: ElectionStatistics) -> tuple[str, ...
     return (name, *("" if number is None else str(number) for number in numbers), rate)
 
 
-def build_summary_report(occasion: PaperContext) -> Paper:
+def build_summary_report(context: PaperContext) -> Paper:
     """Return the election's summary report, with gaps for methods and lessons."""
     records, numbers = (
-        occasion.records,
-        sum_statistics(compute_statistics(occasion.records).values()),
+        context.records,
+        sum_statistics(compute_statistics(context.records).values()),
     )
     rate = f"，参选率{numbers.turnout}%" if numbers.turnout is not None else ""
     further = (
@@ -194,10 +194,10 @@ def build_summary_report(occasion: PaperContext) -> Paper:
     if numbers.invalid:
         vacant += f"，经审查当选无效{numbers.invalid}名"
     return Paper(
-        title=line(f"{occasion.congress}代表选举工作总结"),
+        title=line(f"{context.congress}代表选举工作总结"),
         blocks=(
             body(
-                f"{occasion.congress}代表选举于{days(*occasion.voting_days)}举行。"
+                f"{context.congress}代表选举于{days(*context.voting_days)}举行。"
                 "在县人大常委会领导下，",
                 text_or_placeholder(
                     "选举工作已经完成" if records.completed_on else "", "有的选区还没有完成选举"
@@ -206,7 +206,7 @@ def build_summary_report(occasion: PaperContext) -> Paper:
             ),
             heading("一、基本情况"),
             body(
-                f"全{occasion.kind}划分{numbers.districts}个选区，登记选民{numbers.voters}人"
+                f"全{context.kind}划分{numbers.districts}个选区，登记选民{numbers.voters}人"
                 f"{_describe_voter_change(records, numbers)}{_describe_new_adults(numbers)}，"
                 f"参加投票{numbers.took_part}人{rate}。"
                 f"委托投票{numbers.by_proxy}人{_describe_proxy_share(numbers)}，流动票箱投票"
@@ -226,8 +226,8 @@ def build_summary_report(occasion: PaperContext) -> Paper:
             heading("四、存在问题和建议"),
             body(text_or_placeholder("", "由选举委员会填写")),
         ),
-        issuer=line(occasion.committee),
-        issued_on=line(day(occasion.on)),
+        issuer=line(context.committee),
+        issued_on=line(day(context.on)),
     )
 
 

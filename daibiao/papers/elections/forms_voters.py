@@ -1,4 +1,4 @@
-"""Forms for voters: registration, the roll, cards, proofs, proxies, mobile boxes."""
+"""Build the forms for voters: registration, roll, cards, eligibility, proxies, mobile boxes."""
 
 from collections.abc import Sequence
 
@@ -25,15 +25,15 @@ CARD_LINES = 6
 REGISTRATION_SIGNATURES = ("登记员：", "登记人：", "　　年　　月　　日")
 
 
-def build_registration_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for each district, its head filled in; the voter's facts are written by hand."""
-    return tuple(stretch_to_page(_registration(occasion, contest)) for contest in occasion.contests)
+def build_registration_forms(context: PaperContext) -> tuple[PrintedForm, ...]:
+    """Return a voter registration form for each district, to be filled in by hand."""
+    return tuple(stretch_to_page(_registration(context, contest)) for contest in context.contests)
 
 
-def _registration(occasion: PaperContext, contest: Contest) -> PrintedForm:
+def _registration(context: PaperContext, contest: Contest) -> PrintedForm:
     return PrintedForm(
         title="选民登记表",
-        under=(f"{occasion.congress}代表选举", str(contest)),
+        under=(f"{context.congress}代表选举", str(contest)),
         rows=(
             label_value_row(("姓名", ""), ("性别", ""), ("民族", "")),
             label_value_row(("出生日期", ""), ("选民号", ""), ("电话", "")),
@@ -51,21 +51,21 @@ def _registration(occasion: PaperContext, contest: Contest) -> PrintedForm:
     )
 
 
-def build_voter_roll(occasion: PaperContext) -> Roll:
+def build_voter_roll(context: PaperContext) -> Roll:
     """Return the voter roll, which voters sign when they collect a ballot."""
-    has_district_column = occasion.contest is None
+    has_district_column = context.contest is None
     voter_headings = ("选民号", "姓名", "性别", "村民小组", "领票人签名", "代投人签名", "备注")
     heads = ("选区", *voter_headings) if has_district_column else voter_headings
     rows = [
         (str(contest), *cells) if has_district_column else tuple(cells)
-        for contest in occasion.contests
-        for cells in _roll_rows(occasion, contest)
+        for contest in context.contests
+        for cells in _roll_rows(context, contest)
     ]
     return Roll(
         title="选民名册",
         lines=(
-            f"{occasion.congress}代表选举　{occasion.contest or ''}".strip(),
-            f"选举日：{days(*occasion.voting_days)}",
+            f"{context.congress}代表选举　{context.contest or ''}".strip(),
+            f"选举日：{days(*context.voting_days)}",
         ),
         columns=tuple(PrintedColumn(heading=head, is_key=head == "选民号") for head in heads),
         rows=tuple(rows),
@@ -73,11 +73,11 @@ def build_voter_roll(occasion: PaperContext) -> Roll:
     )
 
 
-def _roll_rows(occasion: PaperContext, contest: Contest) -> Sequence[tuple[str, ...]]:
+def _roll_rows(context: PaperContext, contest: Contest) -> Sequence[tuple[str, ...]]:
     empty = [("",) * 7 for _ in range(EMPTY_LINES)]
-    if not occasion.records.has_names:
+    if not context.records.has_names:
         return empty
-    listed = occasion.records.voters_of(contest)
+    listed = context.records.voters_of(contest)
     rows = [
         (str(voter.number or ""), voter.name, voter.get_sex_display(), voter.group, "", "", "")
         for voter in listed
@@ -85,21 +85,19 @@ def _roll_rows(occasion: PaperContext, contest: Contest) -> Sequence[tuple[str, 
     return rows or empty
 
 
-def build_voter_cards(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def build_voter_cards(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return voter cards, eight per page for cutting; blank if no names are stored."""
-    texts = [text for contest in occasion.contests for text in _card_texts(occasion, contest)]
+    texts = [text for contest in context.contests for text in _card_texts(context, contest)]
     starts = range(0, len(texts), CARDS_PER_PAGE)
-    return tuple(
-        _page_of_cards(occasion, texts[start : start + CARDS_PER_PAGE]) for start in starts
-    )
+    return tuple(_page_of_cards(context, texts[start : start + CARDS_PER_PAGE]) for start in starts)
 
 
-def _card_texts(occasion: PaperContext, contest: Contest) -> list[str]:
-    tail = f"投票日期：{days(*occasion.voting_days)}\n{occasion.committee}（盖章）"
+def _card_texts(context: PaperContext, contest: Contest) -> list[str]:
+    tail = f"投票日期：{days(*context.voting_days)}\n{context.committee}（盖章）"
     blank = f"{contest}　　　第　　　　号\n姓名：　　　　　　性别：\n{tail}"
-    if not occasion.records.has_names:
+    if not context.records.has_names:
         return [blank] * CARDS_PER_PAGE
-    listed = occasion.records.voters_of(contest)
+    listed = context.records.voters_of(contest)
     return [
         f"{contest}　　　第{voter.number or '　　'}号\n"
         f"姓名：{voter.name}　　性别：{voter.get_sex_display()}\n{tail}"
@@ -107,8 +105,8 @@ def _card_texts(occasion: PaperContext, contest: Contest) -> list[str]:
     ] or [blank] * CARDS_PER_PAGE
 
 
-def _page_of_cards(occasion: PaperContext, texts: list[str]) -> PrintedForm:
-    """Lay out cards in pairs, each with a title row above its text."""
+def _page_of_cards(context: PaperContext, texts: list[str]) -> PrintedForm:
+    """Return a page of voter cards, two to a row, each with a title above its text."""
     padded = [*texts, *[""] * (len(texts) % 2)]
     rows = []
     for start in range(0, len(padded), 2):
@@ -121,33 +119,33 @@ def _page_of_cards(occasion: PaperContext, texts: list[str]) -> PrintedForm:
             FormRow(tuple(FormCell(w, 12, size=12.0) for w in pair), CARD_LINES),
         ]
     return PrintedForm(
-        title=f"{occasion.congress}代表选举",
+        title=f"{context.congress}代表选举",
         under=("沿线裁开", "凭证领取选票，不得转让、涂改"),
         rows=tuple(rows),
     )
 
 
-def build_eligibility_proof(occasion: PaperContext) -> Paper:
-    """Return the blank 选民资格证明, for a voter who votes where they now live."""
+def build_eligibility_proof(context: PaperContext) -> Paper:
+    """Return a blank certificate of eligibility, for a voter who votes where they now live."""
     return Paper(
         title=line("选民资格证明"),
         blocks=(
             body(
                 f"兹证明{BLANK}（{BLANK}年出生，性别＿＿），户籍在本选区，具有选民资格，"
-                f"未在本选区参加{occasion.congress}代表选举的选民登记。"
+                f"未在本选区参加{context.congress}代表选举的选民登记。"
             ),
             body(f"本人现居住在{BLANK}{BLANK}{BLANK}，同意其在现居住地的选区登记并参加选举。"),
             body("本证明只用于本次选举的选民登记。"),
         ),
-        issuer=line(occasion.committee),
+        issuer=line(context.committee),
         issued_on=line("　　　　年　　月　　日"),
         is_sealed=True,
     )
 
 
-def build_objection_decisions(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def build_objection_decisions(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return a form for each decided objection to the voter list, or one blank form."""
-    decided = [objection for objection in occasion.records.objections if objection.decision]
+    decided = [objection for objection in context.records.objections if objection.decision]
     rows = [
         (
             objection.objector,
@@ -159,14 +157,14 @@ def build_objection_decisions(occasion: PaperContext) -> tuple[PrintedForm, ...]
         )
         for objection in decided
     ] or [("", "", "", "", "", day(None))]
-    return tuple(stretch_to_page(_decision(occasion, *cells)) for cells in rows)
+    return tuple(stretch_to_page(_decision(context, *cells)) for cells in rows)
 
 
-def _decision(occasion: PaperContext, *cells: str) -> PrintedForm:
+def _decision(context: PaperContext, *cells: str) -> PrintedForm:
     objector, received, about, content, decided, on = cells
     return PrintedForm(
         title="选民名单申诉处理决定",
-        under=(occasion.committee, on),
+        under=(context.committee, on),
         rows=(
             label_value_row(("申诉人", objector), ("收到日期", received)),
             full_width_row("涉及选民", about),
@@ -179,24 +177,22 @@ def _decision(occasion: PaperContext, *cells: str) -> PrintedForm:
                 2,
             ),
         ),
-        signs=(f"{occasion.committee}（盖章）", "申诉人签收：", "　　年　　月　　日"),
+        signs=(f"{context.committee}（盖章）", "申诉人签收：", "　　年　　月　　日"),
     )
 
 
-def build_proxy_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for each proxy that is entered, and an empty one."""
+def build_proxy_forms(context: PaperContext) -> tuple[PrintedForm, ...]:
+    """Return a proxy authorisation form for each recorded proxy, and a blank one."""
     entered = [
         (contest, proxy)
-        for contest in occasion.contests
-        for proxy in occasion.records.proxies.get(contest.pk, [])
+        for contest in context.contests
+        for proxy in context.records.proxies.get(contest.pk, [])
     ]
-    forms = [_proxy(occasion, str(contest), proxy) for contest, proxy in entered]
-    return tuple(
-        map(stretch_to_page, (*forms, _proxy(occasion, str(occasion.contest or ""), None)))
-    )
+    forms = [_proxy(context, str(contest), proxy) for contest, proxy in entered]
+    return tuple(map(stretch_to_page, (*forms, _proxy(context, str(context.contest or ""), None))))
 
 
-def _proxy(occasion: PaperContext, district: str, proxy: Proxy | None) -> PrintedForm:
+def _proxy(context: PaperContext, district: str, proxy: Proxy | None) -> PrintedForm:
     names = (proxy.name, f"{proxy.number}号", proxy.reason) if proxy else ("", "", "")
     others = (proxy.proxy_name, f"{proxy.proxy_number}号") if proxy else ("", "")
     approved = (
@@ -206,14 +202,14 @@ def _proxy(occasion: PaperContext, district: str, proxy: Proxy | None) -> Printe
     )
     return PrintedForm(
         title="委托投票书",
-        under=(f"{occasion.congress}代表选举", district),
+        under=(f"{context.congress}代表选举", district),
         rows=(
             label_value_row(("委托人", names[0]), ("选民号", names[1])),
             full_width_row("委托原因", names[2], 2),
             label_value_row(("受委托人", others[0]), ("选民号", others[1])),
             full_width_row(
                 "委托事项",
-                f"本人在{days(*occasion.voting_days)}不能到场投票，委托上列选民按照本人的意愿代为投票。",
+                f"本人在{days(*context.voting_days)}不能到场投票，委托上列选民按照本人的意愿代为投票。",
                 3,
             ),
             full_width_row("选委会意见", approved, 3),
@@ -225,19 +221,19 @@ def _proxy(occasion: PaperContext, district: str, proxy: Proxy | None) -> Printe
     )
 
 
-def build_mobile_box_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for each mobile box, else an empty one: who was visited, in which order."""
+def build_mobile_box_forms(context: PaperContext) -> tuple[PrintedForm, ...]:
+    """Return a log form for each mobile ballot box's visits, or one blank form."""
     boxes = [
         (str(contest), station.place, station.scrutineers)
-        for contest in occasion.contests
-        for station in occasion.records.stations_of(contest)
+        for contest in context.contests
+        for station in context.records.stations_of(contest)
         if station.kind == "mobile"
-    ] or [(str(occasion.contest or ""), "", "")]
-    return tuple(stretch_to_page(_mobile_box_form(occasion, *cells)) for cells in boxes)
+    ] or [(str(context.contest or ""), "", "")]
+    return tuple(stretch_to_page(_mobile_box_form(context, *cells)) for cells in boxes)
 
 
 def _mobile_box_form(
-    occasion: PaperContext, district: str, route: str, scrutineers: str
+    context: PaperContext, district: str, route: str, scrutineers: str
 ) -> PrintedForm:
     heads = (
         ("序号", 2),
@@ -258,7 +254,7 @@ def _mobile_box_form(
     )
     return PrintedForm(
         title="流动票箱登记册",
-        under=(f"{occasion.congress}代表选举", district),
+        under=(f"{context.congress}代表选举", district),
         rows=(
             full_width_row("路线", route),
             full_width_row("监票人", scrutineers),
@@ -269,8 +265,8 @@ def _mobile_box_form(
     )
 
 
-def build_voting_rules(occasion: PaperContext) -> Paper:
-    """Return the 投票办法, which is read out before voting begins."""
+def build_voting_rules(context: PaperContext) -> Paper:
+    """Return the voting rules (投票办法), which are read out before voting begins."""
     rules = (
         f"根据{LAW}，制定本办法。",
         "本次投票由选举委员会主持，采用无记名投票的方式，设有秘密写票处。",
@@ -286,8 +282,8 @@ def build_voting_rules(occasion: PaperContext) -> Paper:
         "流动票箱在投票结束后送回，与其他票箱一起开箱计票。",
     )
     return Paper(
-        title=line(f"{occasion.congress}代表选举投票办法"),
+        title=line(f"{context.congress}代表选举投票办法"),
         blocks=tuple(body(f"{number}.{rule}") for number, rule in enumerate(rules, start=1)),
-        issuer=line(occasion.committee),
-        issued_on=line(day(occasion.on)),
+        issuer=line(context.committee),
+        issued_on=line(day(context.on)),
     )

@@ -1,4 +1,4 @@
-"""Forms for candidates and for the vote: recommendation, facts, ballot, count sheet, report."""
+"""Build the forms for nominating and voting: candidates' details, ballots, tallies, results."""
 
 import hashlib
 import json
@@ -50,22 +50,22 @@ BOX_LINES = 1.72  # a line of boxes, in lines of text
 DEFAULT_BOX_SIZE = 1000  # ballots
 
 
-def build_recommendation_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def build_recommendation_forms(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return a nomination form for each candidate whom voters proposed, and a blank one."""
     proposed = [
         (contest, candidate)
-        for contest in occasion.contests
-        for candidate in occasion.records.proposed(contest)
+        for contest in context.contests
+        for candidate in context.records.proposed(contest)
         if candidate.proposed_by == ProposedBy.VOTERS
     ]
     pages = tuple(
-        _recommendation(occasion, str(contest), candidate) for contest, candidate in proposed
+        _recommendation(context, str(contest), candidate) for contest, candidate in proposed
     )
-    empty = _recommendation(occasion, str(occasion.contest or ""), Candidate())
+    empty = _recommendation(context, str(context.contest or ""), Candidate())
     return tuple(map(stretch_to_page, (*pages, empty)))
 
 
-def _recommendation(occasion: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
+def _recommendation(context: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
     heads = (("序号", 2), ("推荐人姓名", 6), ("选民号", 4), ("签名", 7), ("日期", 5))
     signers = read_signers(candidate.proposers)
     rows = []
@@ -75,7 +75,7 @@ def _recommendation(occasion: PaperContext, district: str, candidate: Candidate)
         rows.append(FormRow(tuple(FormCell(t, w) for t, (_, w) in zip(cells, heads, strict=True))))
     return PrintedForm(
         title="代表候选人推荐表",
-        under=(f"{occasion.congress}代表选举", district),
+        under=(f"{context.congress}代表选举", district),
         rows=(
             *_basics_rows(candidate),
             full_width_row("推荐理由", "", 3),
@@ -103,21 +103,21 @@ def _basics_rows(candidate: Candidate) -> tuple[FormRow, ...]:
     )
 
 
-def build_candidate_forms(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """A page for each candidate, with what the law asks them to declare."""
+def build_candidate_forms(context: PaperContext) -> tuple[PrintedForm, ...]:
+    """Return a form for each candidate with the details that the law asks them to declare."""
     candidates = [
-        (str(c), candidate) for c in occasion.contests for candidate in occasion.records.proposed(c)
+        (str(c), candidate) for c in context.contests for candidate in context.records.proposed(c)
     ]
     return tuple(
-        stretch_to_page(_facts(occasion, *pair)) for pair in candidates or [("", Candidate())]
+        stretch_to_page(_facts(context, *pair)) for pair in candidates or [("", Candidate())]
     )
 
 
-def _facts(occasion: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
+def _facts(context: PaperContext, district: str, candidate: Candidate) -> PrintedForm:
     accepted = {True: "未接受", None: "□未接受　□接受", False: "接受"}[candidate.no_foreign_support]
     return PrintedForm(
         title="代表候选人情况表",
-        under=(f"{occasion.congress}代表选举", district),
+        under=(f"{context.congress}代表选举", district),
         rows=(
             *_basics_rows(candidate),
             full_width_row("推荐者", describe_nominators(candidate) if candidate.pk else ""),
@@ -134,7 +134,7 @@ def _facts(occasion: PaperContext, district: str, candidate: Candidate) -> Print
 
 @dataclass(frozen=True)
 class BallotSpec:
-    """What the voters of a district are to decide: who stands for how many seats, and when."""
+    """The content of a district's ballot: its candidates, number of seats and voting date."""
 
     contest: Contest
     seats: int
@@ -143,33 +143,31 @@ class BallotSpec:
     kind: str = ""
 
 
-def ballots(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def ballots(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return a ballot for each district, for its pending round or else the first."""
-    return tuple(
-        build_ballot(occasion, next_vote(occasion, contest)) for contest in occasion.contests
-    )
+    return tuple(build_ballot(context, next_vote(context, contest)) for contest in context.contests)
 
 
-def next_vote(occasion: PaperContext, contest: Contest) -> BallotSpec:
+def next_vote(context: PaperContext, contest: Contest) -> BallotSpec:
     """Return the ballot data of a district's undeclared round, or else of its planned first."""
-    polls = occasion.records.polls.get(contest.pk, [])
+    polls = context.records.polls.get(contest.pk, [])
     upcoming = next((poll for poll in polls if poll.declared_on is None), None)
     if upcoming:
-        return vote_of(occasion, upcoming)
-    when = days(*occasion.voting_days)
-    return BallotSpec(contest, contest.seats, occasion.records.final(contest), when)
+        return vote_of(context, upcoming)
+    when = days(*context.voting_days)
+    return BallotSpec(contest, contest.seats, context.records.final(contest), when)
 
 
-def vote_of(occasion: PaperContext, poll: Poll) -> BallotSpec:
+def vote_of(context: PaperContext, poll: Poll) -> BallotSpec:
     candidates = sorted(
         poll.candidates.all(), key=lambda candidate: (candidate.position or 999, candidate.pk)
     )
-    first, last = occasion.voting_days
+    first, last = context.voting_days
     when = days(first, last) if first <= poll.held_on <= last else day(poll.held_on)
     return BallotSpec(poll.contest, poll.seats, candidates, when, ROUNDS[Round(poll.round)])
 
 
-def build_ballot(occasion: PaperContext, vote: BallotSpec) -> PrintedForm:
+def build_ballot(context: PaperContext, vote: BallotSpec) -> PrintedForm:
     seats, names = vote.seats, [str(candidate) for candidate in vote.candidates]
     rows = [
         FormRow(
@@ -191,14 +189,14 @@ def build_ballot(occasion: PaperContext, vote: BallotSpec) -> PrintedForm:
         f"3.本选区应选{seats}名。所选的人等于或者少于{seats}名有效，多于{seats}名作废。"
     )
     return PrintedForm(
-        title=f"{occasion.congress}代表选票",
+        title=f"{context.congress}代表选票",
         under=(f"{vote.contest}　{vote.kind}".strip(), f"应选{seats}名"),
         rows=(
             headings(("候选人姓名", NAME_WIDTH), ("画票处", MARK_WIDTH)),
             *rows,
             FormRow((FormCell(instructions, COLUMNS),), 4),
         ),
-        signs=(f"{occasion.committee}（盖章）", vote.when),
+        signs=(f"{context.committee}（盖章）", vote.when),
     )
 
 
@@ -208,18 +206,18 @@ def digest_of(form: PrintedForm) -> str:
     return hashlib.sha256(content.encode()).hexdigest()
 
 
-def build_count_sheets(occasion: PaperContext) -> tuple[PrintedForm, ...]:
+def build_count_sheets(context: PaperContext) -> tuple[PrintedForm, ...]:
     """Return tally sheets for each ballot box, with room to mark every vote for each candidate."""
     pages = []
-    for contest in occasion.contests:
-        vote = next_vote(occasion, contest)
-        for station in occasion.records.stations_of(contest) or [Station()]:
+    for contest in context.contests:
+        vote = next_vote(context, contest)
+        for station in context.records.stations_of(contest) or [Station()]:
             ballots = station.ballots or station.expected or contest.on_the_day or DEFAULT_BOX_SIZE
             parts = _paginate(list(_tally_rows(vote, ballots)))
             for number, rows in enumerate(parts, 1):
                 page = f"（第{number}页，共{len(parts)}页）" if parts[1:] else ""
                 pages.append(
-                    replace(_count_sheet(occasion, vote, station, rows), title=f"计票单{page}")
+                    replace(_count_sheet(context, vote, station, rows), title=f"计票单{page}")
                 )
     return tuple(pages)
 
@@ -249,14 +247,14 @@ def _paginate(rows: Sequence[FormRow]) -> list[list[FormRow]]:
 
 
 def _count_sheet(
-    occasion: PaperContext, vote: BallotSpec, station: Station, lines: Sequence[FormRow]
+    context: PaperContext, vote: BallotSpec, station: Station, lines: Sequence[FormRow]
 ) -> PrintedForm:
     contest = vote.contest
     heads = (("姓名", 3), ("赞成（每格一个“正”字，一行一百票）", 17), ("合计", 4))
     place = f"{station.get_kind_display()}　{station.place}" if station.pk else ""
     return PrintedForm(
         title="计票单",
-        under=(f"{occasion.congress}代表选举　{contest}　{vote.kind}".strip(), place),
+        under=(f"{context.congress}代表选举　{contest}　{vote.kind}".strip(), place),
         rows=(
             label_value_row(("本人领票", "　　　　张"), ("代投领票", "　　　　张")),
             label_value_row(("收回选票", "　　　　张"), ("其中废票", "　　　　张")),
@@ -268,26 +266,26 @@ def _count_sheet(
     )
 
 
-def build_result_reports(occasion: PaperContext) -> tuple[PrintedForm, ...]:
-    """The record of a district's vote, a page for each round that was counted."""
+def build_result_reports(context: PaperContext) -> tuple[PrintedForm, ...]:
+    """Return a result report for each counted round in each district, or one blank report."""
     results = [
         result
-        for contest in occasion.contests
-        for result in occasion.records.results[contest.pk]
+        for contest in context.contests
+        for result in context.records.results[contest.pk]
         if result.total.issued
     ]
-    return tuple(stretch_to_page(_report(occasion, result)) for result in results) or (
-        _empty_report(occasion),
+    return tuple(stretch_to_page(_report(context, result)) for result in results) or (
+        _empty_report(context),
     )
 
 
-def _report(occasion: PaperContext, result: PollResult) -> PrintedForm:
+def _report(context: PaperContext, result: PollResult) -> PrintedForm:
     poll, total = result.poll, result.total
     kind = ROUNDS[Round(poll.round)]
     return PrintedForm(
         title="选举结果报告单",
         under=(
-            f"{occasion.congress}代表选举",
+            f"{context.congress}代表选举",
             f"{result.contest}　{format_month_day(poll.held_on)}{kind}",
         ),
         rows=(
@@ -307,46 +305,46 @@ def _report(occasion: PaperContext, result: PollResult) -> PrintedForm:
     )
 
 
-def _empty_report(occasion: PaperContext) -> PrintedForm:
+def _empty_report(context: PaperContext) -> PrintedForm:
     return PrintedForm(
         title="选举结果报告单",
-        under=(f"{occasion.congress}代表选举", ""),
+        under=(f"{context.congress}代表选举", ""),
         rows=(full_width_row("结果", "还没有录入计票单。"),),
     )
 
 
-def build_chair_script(occasion: PaperContext) -> Paper:
+def build_chair_script(context: PaperContext) -> Paper:
     """Return the chair's script for voters' meetings; a joint one if two levels vote together."""
-    meetings = list(_meetings(occasion))
+    meetings = list(_meetings(context))
     blocks: list[Block] = []
     for votes in meetings:
         if meetings[1:]:
             blocks.append(heading(str(votes[0][1].contest)))
         blocks += _script_paragraphs(votes)
     is_joint = any(votes[1:] for votes in meetings)
-    name = f"{occasion.town}县、{occasion.kind}两级人大" if is_joint else occasion.congress
+    name = f"{context.town}县、{context.kind}两级人大" if is_joint else context.congress
     return Paper(title=line(f"{name}代表选举大会主持词"), blocks=tuple(blocks))
 
 
-def _meetings(occasion: PaperContext) -> Iterator[list[tuple[str, BallotSpec]]]:
+def _meetings(context: PaperContext) -> Iterator[list[tuple[str, BallotSpec]]]:
     """Yield, for each voters' meeting, its (congress name, ballot) pairs, the township's first."""
-    other = find_concurrent_election(occasion.election)
-    second = PaperContext(records=ElectionRecords(other), on=occasion.on) if other else occasion
-    town, county = (second, occasion) if occasion.is_of_the_county else (occasion, second)
+    other = find_concurrent_election(context.election)
+    second = PaperContext(records=ElectionRecords(other), on=context.on) if other else context
+    town, county = (second, context) if context.is_of_the_county else (context, second)
     pairs = [
         (part, union)
         for union in county.records.contests
         for part in county.records.parts.get(union.pk, [])
         if other
     ]
-    for contest in occasion.contests:
-        own = next_vote(occasion, contest)
+    for contest in context.contests:
+        own = next_vote(context, contest)
         joint = [
             [(town.congress, next_vote(town, part)), (county.congress, next_vote(county, union))]
             for part, union in pairs
             if contest in {part, union} and not own.kind
         ]
-        yield from joint or [[(occasion.congress, own)]]
+        yield from joint or [[(context.congress, own)]]
 
 
 def _script_paragraphs(votes: Sequence[tuple[str, BallotSpec]]) -> list[Block]:

@@ -1,4 +1,4 @@
-"""Preview entries of an election import, with the questions to answer before writing."""
+"""The previewed rows of an election import, with the questions to answer before writing."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
@@ -9,7 +9,10 @@ SKIP = ("skip", "这一行不导入")
 
 @dataclass(frozen=True)
 class ListQuestion:
-    """A question about a row. `choices` are (value, label); `likely` is the preselected value."""
+    """A question about a row of an imported election list.
+
+    `choices` are (value, label); `likely` is the preselected value.
+    """
 
     name: str
     words: str
@@ -19,7 +22,10 @@ class ListQuestion:
 
 @dataclass(frozen=True)
 class PreviewEntry:
-    """One row as it would be written. `words` summarises it; `notes` do not block the import."""
+    """One previewed row of an imported election list, with the `values` to be written.
+
+    `words` summarises the row; `notes` do not block the import.
+    """
 
     sheet: str
     line: int

@@ -78,9 +78,10 @@ class ListLine:
 
 @dataclass(frozen=True)
 class Layout:
-    """The columns of one kind of table. It needs one of the `required` ones.
+    """The columns of one kind of election table, for finding and parsing it in a workbook.
 
-    With `spans_rows`, one record may take several rows.
+    A table needs one of the `required` columns. With `spans_rows`, one record may take several
+    rows.
     """
 
     headings: Mapping[str, ListHeading]
@@ -134,9 +135,13 @@ class Layout:
 
     def lines(self, data: bytes, name: str, chosen: ChosenColumns = NONE_CHOSEN) -> list[ListLine]:
         """Return the data rows of all matching tables. Raises Refused without a required column."""
-        tables = [(*one, self.columns(one[1], chosen)) for one in self._tables(data, name, chosen)]
-        if not (whole := [one for one in tables if not one[3].keys().isdisjoint(self.required)]):
-            wanted = "或".join(f"“{self.headings[one].aliases[0]}”" for one in self.required)
+        tables = [
+            (*table, self.columns(table[1], chosen)) for table in self._tables(data, name, chosen)
+        ]
+        if not (
+            whole := [table for table in tables if not table[3].keys().isdisjoint(self.required)]
+        ):
+            wanted = "或".join(f"“{self.headings[field].aliases[0]}”" for field in self.required)
             raise Refused(f"“{name}”里没有找到{wanted}一栏，请核对是不是这种表，或者指定是哪一栏。")
         return [line for table in whole for line in self._lines(*table)]
 
@@ -147,7 +152,10 @@ class Layout:
 
         If no row has known headings, the first row of words without digits is the header.
         """
-        known = {*chosen, *(plain(a) for one in self.headings.values() for a in one.aliases)}
+        known = {
+            *chosen,
+            *(plain(a) for heading in self.headings.values() for a in heading.aliases),
+        }
 
         def is_header(row: list[Any]) -> bool:
             words = {cell for cell in row if type(cell) is str and cell}

@@ -1,4 +1,4 @@
-"""Notices 6 to 9: the candidates, and where people vote."""
+"""Build election notices 6 to 9, which announce the candidates and the polling places."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
@@ -30,21 +30,21 @@ AWAY = "选举期间外出的选民"
 AWAY_OR_ILL = "选举期间外出的，或者因病、因残疾不能到场的选民"
 
 
-def build_nominees_notice(occasion: PaperContext) -> Paper:
+def build_nominees_notice(context: PaperContext) -> Paper:
     """Return the notice that lists all nominees, none omitted or replaced (选举法 32)."""
     # by strokes: the order on the ballot is settled later, and must not change this list
     people = {
         contest: sorted(
-            occasion.records.proposed(contest), key=lambda candidate: by_strokes(candidate.name)
+            context.records.proposed(contest), key=lambda candidate: by_strokes(candidate.name)
         )
-        for contest in occasion.contests
+        for contest in context.contests
     }
     return notice(
-        occasion,
+        context,
         "关于代表候选人名单的公告",
         (
             body(
-                f"依照{LAW}第三十条、第三十二条的规定，现将各选区推荐的{occasion.congress}"
+                f"依照{LAW}第三十条、第三十二条的规定，现将各选区推荐的{context.congress}"
                 "代表候选人名单和基本情况公布如下，请选民小组讨论、协商。"
             ),
             *_candidate_tables(people, _describe_proposers),
@@ -68,7 +68,7 @@ def _candidate_tables(
 
 
 def _describe_proposers(people: Sequence[Candidate]) -> str:
-    """Who proposed whom, each party, organisation or group of voters once."""
+    """Return a sentence on who nominated which candidates, naming each nominator once."""
     by_proposer: dict[str, list[str]] = {}
     for candidate in people:
         proposer = describe_nominators(candidate).removesuffix("推荐")
@@ -79,19 +79,19 @@ def _describe_proposers(people: Sequence[Candidate]) -> str:
     return f"{'；'.join(parts)}。" if parts else ""
 
 
-def build_pre_election_notice(occasion: PaperContext) -> Paper:
+def build_pre_election_notice(context: PaperContext) -> Paper:
     """Return the notice for districts with a pre-election date or too many nominees."""
     contests = [
         contest
-        for contest in occasion.contests
+        for contest in context.contests
         if contest.pre_on
-        or len(occasion.records.proposed(contest)) > allowed_candidate_counts(contest.seats)[-1]
+        or len(context.records.proposed(contest)) > allowed_candidate_counts(contest.seats)[-1]
     ]
     names = "、".join(map(str, contests))
-    turnout = occasion.decided("election.pre_turnout")
+    turnout = context.decided("election.pre_turnout")
     share = f"有{turnout}的选民参加，预选有效。" if turnout and turnout != "没有要求" else ""
     return notice(
-        occasion,
+        context,
         "关于举行预选的公告",
         (
             body(
@@ -123,59 +123,59 @@ def _pre_election_paragraph(contest: Contest | None) -> Block:
     )
 
 
-def build_candidates_notice(occasion: PaperContext) -> Paper:
-    people = {contest: occasion.records.final(contest) for contest in occasion.contests}
+def build_candidates_notice(context: PaperContext) -> Paper:
+    people = {contest: context.records.final(contest) for contest in context.contests}
     return notice(
-        occasion,
+        context,
         "关于正式代表候选人名单的公告",
         (
             body(
-                f"依照{LAW}第三十一条、第三十二条的规定，现将{occasion.congress}正式代表候选人名单"
-                f"和基本情况公布如下（{order_of(occasion)}排列）："
+                f"依照{LAW}第三十一条、第三十二条的规定，现将{context.congress}正式代表候选人名单"
+                f"和基本情况公布如下（{order_of(context)}排列）："
             ),
             *_candidate_tables(people),
         ),
     )
 
 
-def order_of(occasion: PaperContext) -> str:
+def order_of(context: PaperContext) -> str:
     """Return the phrase that states the candidates' order, such as 按姓名笔画.
 
     Where the province requires it, districts that had a pre-election order them by votes.
     """
-    by_votes = occasion.records.number("election.order") == BY_VOTES
+    by_votes = context.records.number("election.order") == BY_VOTES
     has_pre_votes = [
         candidate.pre_votes is not None
-        for contest in occasion.contests
-        for candidate in occasion.records.final(contest)
+        for contest in context.contests
+        for candidate in context.records.final(contest)
     ]
     if not by_votes or not any(has_pre_votes):
         return "按姓名笔画"
     return "按预选得票多少" if all(has_pre_votes) else "预选过的按得票多少，其他按姓名笔画"
 
 
-def build_polling_places_notice(occasion: PaperContext) -> Paper:
+def build_polling_places_notice(context: PaperContext) -> Paper:
     rows = [
         (contest, station.get_kind_display(), station.place, station.hours)
-        for contest in occasion.contests
-        for station in occasion.records.stations_of(contest)
+        for contest in context.contests
+        for station in context.records.stations_of(contest)
     ]
-    bring = BRING.get(occasion.decided("election.card_needed"), BRING_EITHER)
+    bring = BRING.get(context.decided("election.card_needed"), BRING_EITHER)
     return notice(
-        occasion,
+        context,
         "关于投票时间和地点的公告",
         (
-            body(f"{occasion.congress}代表选举于{days(*occasion.voting_days)}投票，安排如下："),
+            body(f"{context.congress}代表选举于{days(*context.voting_days)}投票，安排如下："),
             table(("选区", "形式", "地点或路线", "时间"), rows),
             body(bring),
             body(
-                f"{describe_proxy_eligibility(occasion)}，经选举委员会同意，可以书面委托其他选民代为投票；"
+                f"{describe_proxy_eligibility(context)}，经选举委员会同意，可以书面委托其他选民代为投票；"
                 "每一选民接受的委托不得超过三人，并应当按照委托人的意愿投票。"
             ),
         ),
     )
 
 
-def describe_proxy_eligibility(occasion: PaperContext) -> str:
-    """Who may vote by proxy: the law names those who are away, some provinces the ill as well."""
-    return AWAY_OR_ILL if occasion.records.number("election.proxy_reasons") == ALSO_ILL else AWAY
+def describe_proxy_eligibility(context: PaperContext) -> str:
+    """Return the phrase on who may vote by proxy: those away, and in some provinces the ill."""
+    return AWAY_OR_ILL if context.records.number("election.proxy_reasons") == ALSO_ILL else AWAY

@@ -21,7 +21,7 @@ ENDINGS = (WORD, PDF)
 
 
 def write(made: BuiltPaper, ending: str) -> bytes:
-    """Return the file's bytes. Only a `Roll` can be a workbook. Raises PdfUnavailable for a PDF."""
+    """Return a notice or form as Word, PDF or (a `Roll` only) Excel. Raises PdfUnavailable."""
     if isinstance(made, Paper):
         return docx.write(made) if ending == WORD else pdf.write(made)
     if isinstance(made, Roll) and ending == EXCEL:
@@ -32,7 +32,7 @@ def write(made: BuiltPaper, ending: str) -> bytes:
 
 
 def _to_sheet(roll: Roll) -> SheetTable:
-    """Convert a roll, storing numbers as numbers so that the county can add them up."""
+    """Return a printed table as a worksheet, with numbers as numbers so that they can be summed."""
     numbers = [column.is_number for column in roll.columns]
     rows = [
         SheetRow(

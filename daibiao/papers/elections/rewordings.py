@@ -1,4 +1,4 @@
-"""Apply users' rewordings to the paragraphs of a generated paper."""
+"""Replace the paragraphs of a generated election document by the user's own wording."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -7,10 +7,10 @@ from daibiao.papers.elections.template import BuiltPaper, PaperContext, PaperTem
 from daibiao.text.documents.paper import Block, Kind, Paper, line
 
 
-def build_paper(template: PaperTemplate, occasion: PaperContext) -> BuiltPaper:
+def build_paper(template: PaperTemplate, context: PaperContext) -> BuiltPaper:
     """Build a notice or form from the current records, with its rewordings applied."""
-    paper = template.make(occasion)
-    changed = occasion.records.rewritten.get(template.code)
+    paper = template.make(context)
+    changed = context.records.rewritten.get(template.code)
     return apply_rewordings(paper, changed) if changed and isinstance(paper, Paper) else paper
 
 

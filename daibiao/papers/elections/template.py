@@ -21,7 +21,10 @@ BuiltPaper = Paper | Roll | tuple[PrintedForm, ...]
 
 @dataclass(frozen=True, kw_only=True)
 class PaperContext:
-    """A paper's election, issue date and number; `contest` narrows it to one district."""
+    """The election, issue date and serial number for which a notice or form is built.
+
+    `contest` narrows the document to one district.
+    """
 
     records: ElectionRecords
     on: date
@@ -42,7 +45,7 @@ class PaperContext:
 
     @property
     def kind(self) -> str:
-        """镇 or 乡."""
+        """The word for the kind of township: 镇 (town) or 乡 (rural township)."""
         return "镇" if self.election.township.kind == TownshipKind.TOWN else "乡"
 
     @property
@@ -73,7 +76,7 @@ class PaperContext:
 
     @property
     def congress(self) -> str:
-        """The congress whose deputies are elected: 青山镇第十九届人民代表大会."""
+        """The full name of the congress whose deputies are elected, with its term."""
         return f"{self.place}第{in_chinese(self.election.term)}届人民代表大会"
 
     @property
@@ -91,7 +94,7 @@ class PaperContext:
 
 
 class PaperScope(StrEnum):
-    """Whether a paper covers the whole election or a district."""
+    """Whether a notice or form covers the whole election or one district."""
 
     ELECTION = "election"
     DISTRICT = "district"  # one after the other, or all in one file
@@ -99,10 +102,10 @@ class PaperScope(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class PaperTemplate:
-    """A notice or form. `number` is its position among the notices, or among the forms.
+    """The declaration of one election notice or form, with the function that builds it.
 
-    A notice that completes a calendar step has that step's `code`. `is_text` means that users may
-    reword its paragraphs.
+    `number` is its position among the notices, or among the forms. A notice that completes a
+    calendar step has that step's `code`. `is_text` means that users may reword its paragraphs.
     """
 
     code: str

@@ -50,7 +50,7 @@ ID_NUMBER_LENGTH = 18  # the current format, which holds the full date of birth
 
 @dataclass(frozen=True)
 class Problem:
-    """A fault in a row. If `is_harmless`, the row is still imported."""
+    """A fault in a row of a voter list. If `is_harmless`, the row is still imported."""
 
     sheet: str
     line: int
@@ -98,7 +98,7 @@ def _duplicate(voter: Voter, line: ListLine, same: list[tuple[Voter, ListLine]])
 
 
 def read_earlier(data: bytes, name: str) -> list[ListedVoter]:
-    """Read an earlier list for comparison only; nothing is stored. Raises Refused."""
+    """Read an earlier voter list for comparison only; nothing is stored. Raises Refused."""
     return [_read_listed_voter(line) for line in LAYOUT.lines(data, name) if not line.is_incomplete]
 
 

@@ -1,4 +1,4 @@
-"""Saving standing texts, edited minutes and the reports heard; issuing and signing papers."""
+"""Save a meeting's wordings, minutes and reports, and issue or sign its documents."""
 
 from collections.abc import Iterator
 from dataclasses import asdict, replace
@@ -46,7 +46,7 @@ def save_text(*, township: int, key: str, text: str, by: Author) -> None:
 
 
 def save_minutes(*, facts: MeetingFacts, text: str, by: Author) -> None:
-    """Store the clerk's minutes with the text they were made from; empty discards the edits."""
+    """Store the clerk's edited minutes with their generated original; "" discards the edits."""
     generated, sitting = generated_minutes(facts), facts.sitting
     sitting.minutes, sitting.minutes_base = (
         ("", "") if text in {"", generated} else (text, generated)
@@ -103,7 +103,7 @@ def choose_report(*, item: AgendaItem, report: int, reason: str, by: Author) -> 
 
 @transaction.atomic
 def issue_paper(*, facts: MeetingFacts, key: str, on: date, by: Author) -> IssuedPaper:
-    """Freeze a paper as its next version, or return the last one if nothing differs.
+    """Store a meeting document as its next version, or return the last if nothing differs.
 
     Issuing the minutes records their signature. Raises Refused, NotAllowed, or
     ConfirmationNeeded for minutes with blanks.

@@ -1,4 +1,4 @@
-"""Papers that deputies get before they vote: notice, agenda, timetable, lists and methods."""
+"""Build the documents that deputies get before a vote: notice, agenda, timetable and lists."""
 
 from datetime import date
 
@@ -37,7 +37,7 @@ NAMES_PER_LINE = 5
 
 
 def stated_hour(facts: MeetingFacts) -> str:
-    """The hour that the clerk entered for the whole meeting, or ""."""
+    """Return the start time that the clerk entered for the whole meeting, or ""."""
     return format_time(facts.sitting.begins_at) or facts.event.hours
 
 
@@ -52,7 +52,7 @@ def _calling_hour(facts: MeetingFacts) -> str:
 
 
 def format_meeting_time(facts: MeetingFacts, hour: str = "") -> str:
-    """The meeting's days and the hour at which it begins, or the given `hour`."""
+    """Return the meeting's dates with its start time, or with the given `hour`, as text."""
     event, first = facts.event, next(iter(facts.timetable.general), None)
     hour = hour or _calling_hour(facts)
     day = first.held_on if first else event.held_on
@@ -79,7 +79,7 @@ def _convening_details(facts: MeetingFacts) -> dict[str, str]:
 
 
 def build_request(facts: MeetingFacts) -> MeetingDraft:
-    """The 请示 to the town's Party committee. It is dated by hand when it is signed."""
+    """Return the request to the town's Party committee to hold the session, left undated."""
     values = _convening_details(facts)
     return MeetingDraft(
         title="关于召开" + facts.title("的请示"),
@@ -91,7 +91,7 @@ def build_request(facts: MeetingFacts) -> MeetingDraft:
 
 
 def build_convening_decision(facts: MeetingFacts) -> MeetingDraft:
-    """The presidium's decision to call the session, dated by hand when it is adopted."""
+    """Return the presidium's decision to convene the session, left undated until adopted."""
     values = _convening_details(facts)
     return MeetingDraft(
         title="关于召开" + facts.title("的决定"),
@@ -187,7 +187,7 @@ def build_candidate_list(facts: MeetingFacts, result: VoteResult) -> MeetingDraf
 
 
 def build_nominee_list(facts: MeetingFacts) -> MeetingDraft:
-    """The candidates of every post, with their occupations and who nominated them."""
+    """Return the list of candidates for every post, with their occupations and nominators."""
     posts, parts = _present_posts(facts), {}
     for item in facts.elections:
         by_name = {row.name: row for row in nominees(item)}
@@ -229,7 +229,7 @@ def build_counter_list(facts: MeetingFacts) -> MeetingDraft:
 
 
 def build_project_descriptions(facts: MeetingFacts) -> MeetingDraft:
-    """The projects on the ballot, each with what its register says of it."""
+    """Return a document that describes each project on the ballot, from its register row."""
     items = [r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS]
     listed = [row for item in items for row in nominees(item)]
     projects = LivelihoodProject.objects.filter(township=facts.event.township_id)

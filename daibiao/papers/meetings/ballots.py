@@ -1,4 +1,4 @@
-"""The printed forms of a vote on paper: nomination, ballot, count sheet and result report."""
+"""Build the forms of a paper vote at a meeting: nomination, ballot, tally and result report."""
 
 from collections.abc import Iterator, Sequence
 from math import ceil
@@ -39,7 +39,7 @@ def ballot_order(item: AgendaItem, candidates: Sequence[Candidate]) -> list[str]
 
 
 def rounds_of(result: VoteResult) -> list[NextVote]:
-    """Every round that was held, then the one that is due."""
+    """Return an agenda item's voting rounds: those held, then the next if one is needed."""
     rounds = (round_after(result.item, result.votes[:at]) for at in range(len(result.votes) + 1))
     return [due for due in rounds if due]
 
@@ -60,7 +60,7 @@ def ballot_name(item: AgendaItem) -> str:
 
 
 def nomination_forms(facts: MeetingFacts, item: AgendaItem) -> Forms:
-    """A form for each joint nomination that is registered, and an empty one."""
+    """Return a form for each candidate whom deputies nominated jointly, and a blank one."""
     joint = [row for row in item.candidates.all() if row.nominators]
     return tuple(_nomination(facts, item, row) for row in (*joint, Candidate()))
 
@@ -150,7 +150,7 @@ def count_sheet(facts: MeetingFacts, result: VoteResult, due: NextVote) -> Forms
 
 
 def result_report(facts: MeetingFacts, result: VoteResult, due: NextVote, index: int) -> Forms:
-    """The report of round `index`: filled in once it is entered, else to be filled by hand."""
+    """Return the result form of voting round `index`, with blanks until its count is entered."""
     item = result.item
     vote = result.votes[index] if index < len(result.votes) else None
     numbers = (vote.present, vote.issued, vote.returned, vote.void) if vote else (None,) * 4

@@ -1,4 +1,4 @@
-"""会议材料汇编: what deputies are handed, bound behind a cover and contents with page numbers."""
+"""Combine the documents handed to deputies into one booklet with a cover and contents."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

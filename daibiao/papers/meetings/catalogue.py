@@ -1,4 +1,4 @@
-"""Which papers a meeting has, in the order of its folder."""
+"""List the documents that a meeting has, in their filing order."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -42,7 +42,7 @@ class Section(StrEnum):
 
 @dataclass(frozen=True)
 class MeetingPaper:
-    """A paper that a meeting can `build`; `key` identifies it in URLs and issued versions."""
+    """A document of a meeting with the function to `build` it; `key` names it in URLs."""
 
     key: str
     name: str
@@ -51,12 +51,12 @@ class MeetingPaper:
 
     @property
     def is_issuable(self) -> bool:
-        """Whether it is issued in versions; requests, scripts and forms are not."""
+        """Whether the document is issued in versions; requests, scripts and forms are not."""
         return self.section not in {Section.REQUESTS, Section.SCRIPTS, Section.FORMS}
 
 
 def list_meeting_papers(facts: MeetingFacts) -> dict[str, MeetingPaper]:
-    """The meeting's papers by key; none is built yet."""
+    """Return the meeting's documents by key, without building them."""
     sources = (_requests, _materials, _item_materials, _scripts, _forms, _resolutions, _results)
     return {paper.key: paper for source in sources for paper in source(facts)}
 

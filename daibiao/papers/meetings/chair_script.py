@@ -9,10 +9,10 @@ from daibiao.papers.meetings.ballots import ballot_name, ballot_order
 from daibiao.papers.meetings.drafts import BLANK, MeetingDraft, format_moment
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.meetings.presidium_business import (
-    Business,
-    business_of,
+    PresidiumMatter,
     describe_candidates,
     describe_deadline,
+    list_presidium_matters,
 )
 from daibiao.papers.meetings.resolution_texts import describe_proposers
 from daibiao.records.congress.agenda_templates import is_unnamed
@@ -32,7 +32,7 @@ VALIDATION = "（主席团确认后，宣布）经主席团确认，本次选举
 def build_script(
     facts: MeetingFacts, sitting: SessionSitting | None, results: Sequence[VoteResult]
 ) -> MeetingDraft:
-    """The script of one sitting, or of a meeting that has no sittings."""
+    """Return the chair's script for one sitting, or for a meeting that has no sittings."""
     plenaries = [
         part for part, _ in facts.parts if part is None or part.kind == SittingKind.PLENARY
     ]
@@ -62,7 +62,7 @@ def build_script(
 def build_round_script(
     facts: MeetingFacts, result: VoteResult, due: NextVote, index: int
 ) -> MeetingDraft:
-    """The short script of round `index`, which follows a tie, a failed majority or a void vote."""
+    """Return the chair's script for a further voting round after a tie, failed or void vote."""
     item = result.item
     lines = [_count_line(facts, result, index - 1)]
     if result.votes[index - 1].ballots.is_void:
@@ -148,14 +148,14 @@ def _item_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
     elif item.sitting and item.sitting.kind == SittingKind.GROUPS:
         yield facts.text("script_groups")
         yield from _deliberation_lines(facts)
-    elif matters := business_of(facts, item):
+    elif matters := list_presidium_matters(facts, item):
         yield from _presidium_lines(facts, item, matters)
     elif not item.speaker:
         yield f"现在{item}，请各位发表意见。（讨论毕，归纳意见。）"
 
 
 def _presidium_lines(
-    facts: MeetingFacts, item: AgendaItem, matters: Sequence[Business]
+    facts: MeetingFacts, item: AgendaItem, matters: Sequence[PresidiumMatter]
 ) -> Iterator[str]:
     if item.title.startswith("听取"):
         yield "请各组召集人汇报代表的审议意见。（汇报毕）"
@@ -235,7 +235,7 @@ def _present_motion(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
 
 
 def _introduction(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
-    """Who brought a resignation or a bill before the congress."""
+    """Yield the chair's sentence on who submitted the item's resignation or bill, if any."""
     if item.topic == Topic.RESIGNATION:
         yield f"{item.leavers}向大会提出了辞去{item.left_post}职务的请求，由大会决定是否接受。"
     elif item.pk in facts.bills and not facts.has_former_wording:
@@ -327,7 +327,7 @@ def _show_of_hands(facts: MeetingFacts, result: VoteResult, index: int) -> list[
 
 
 def _terms(item: AgendaItem) -> tuple[str, str, str]:
-    """The measure word, the candidates and the verb for winning: of people or of projects."""
+    """Return the measure word and the words for "candidate" and "win", for people or projects."""
     return ("名", "候选人", "当选") if item.post else ("项", "候选项目", "入选")
 
 
@@ -344,7 +344,7 @@ def _turn_name(item: AgendaItem, turn: str) -> str:
 
 
 def _result_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
-    """Each round's count under the name of its post, with the words that call the next round."""
+    """Yield the chair's announcement of each round's count, and the call to the next round."""
     item = result.item
     if not result.votes and result.next:
         names = ballot_order(item, nominees(item))
@@ -367,7 +367,7 @@ def _result_lines(facts: MeetingFacts, result: VoteResult) -> Iterator[str]:
 def _blank_count(
     facts: MeetingFacts, item: AgendaItem, subject: str, names: Sequence[str], due: NextVote
 ) -> Iterator[str]:
-    """A result to be filled in by hand from the tellers' report."""
+    """Yield the chair's announcement of a result, with blanks for the tellers' numbers."""
     unit, _, won = _terms(item)
     ballots = f"{subject}结果：发出{BLANK}张票，收回{BLANK}张，其中废票{BLANK}张。"
     if not item.chooses:
@@ -402,7 +402,7 @@ def _call_of(item: AgendaItem, due: NextVote) -> str:
 
 
 def _call_to_vote(item: AgendaItem, turn: Turn, names: str, places: object, post: str) -> str:
-    """The words that open a vote between those who tied, or for the places still empty."""
+    """Return the chair's words that open a run-off, or a vote for the unfilled places."""
     unit, who, won = _terms(item)
     if turn is Turn.TIE:
         return (

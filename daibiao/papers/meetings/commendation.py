@@ -1,4 +1,4 @@
-"""表彰决定: the paper that names all who were commended together."""
+"""Build the decision (表彰决定) that names everybody who received an award together."""
 
 from collections import defaultdict
 
@@ -13,8 +13,8 @@ def build_commendation(award: Award) -> MeetingDraft:
         township=award.township_id, awarded_on=award.awarded_on, body=award.body
     )
     names: dict[str, list[str]] = defaultdict(list)
-    for one in together.select_related("deputy").order_by("pk"):
-        names[one.title].append(one.collective or str(one.deputy or BLANK))
+    for awarded in together.select_related("deputy").order_by("pk"):
+        names[awarded.title].append(awarded.collective or str(awarded.deputy or BLANK))
     lines = ["为表彰先进，激励各级人大代表依法履职，经研究，决定对下列集体或个人予以表彰："]
     for number, (title, commended) in enumerate(names.items(), 1):
         lines += [f"{in_chinese(number)}、{title}", "、".join(commended)]

@@ -17,7 +17,7 @@ from daibiao.text.documents.title_wrapping import MAX_LINE_CHARS
 
 
 def describe_adoption(facts: MeetingFacts, result: VoteResult | None) -> str:
-    """The lines under a title that say when it was adopted, or that it is a draft."""
+    """Return a resolution's subtitle: when and by whom it was adopted, or that it is a draft."""
     if result is None or not result.passed:
         return "（草案）"
     day = day_or_blank(facts.timetable.decided_on(result))

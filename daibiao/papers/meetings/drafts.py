@@ -1,4 +1,4 @@
-"""A paper as plain text fields, which can be stored and compared, and its typeset form."""
+"""Hold a meeting's document as plain text that can be stored and compared, and typeset it."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -83,7 +83,7 @@ def _table(rows: Sequence[Sequence[str]]) -> Block:
 
 
 def table(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
-    """A table as lines of a draft's body; an empty cell shows a dash."""
+    """Return a table as tab-separated lines for a document's body; empty cells show a dash."""
     return "\n".join(
         "\t".join(" ".join(str(cell).split()) or "—" for cell in row) for row in (head, *rows)
     )
@@ -109,7 +109,7 @@ def sections(parts: Mapping[str, str]) -> str:
 
 
 def in_ten_thousands(amount: Decimal | None) -> str:
-    """Yuan as a number of 万元; "" if unknown."""
+    """Return an amount of yuan as text in units of 10,000 (万元); "" if unknown."""
     return "" if amount is None else f"{amount.scaleb(-4).normalize():f}"
 
 
@@ -118,7 +118,7 @@ def day_or_blank(day: date | None) -> str:
 
 
 def format_span(first: date | None, last: date | None) -> str:
-    """2027年1月12日至13日."""
+    """Format a day or a range of days, without repeating the year and month."""
     if first is None or last is None or first == last:
         return day_or_blank(first)
     end = day_or_blank(last).removeprefix(f"{first.year}年").removeprefix(f"{first.month}月")
@@ -131,6 +131,6 @@ def format_time(at: datetime | time | None) -> str:
 
 
 def format_moment(sitting: SessionSitting) -> str:
-    """When a sitting begins, as it is spoken: 1月12日9时."""
+    """Format the month, day and hour at which a sitting begins, for reading aloud."""
     day = format_month_day(sitting.held_on) if sitting.held_on else f"{BLANK}月{BLANK}日"
     return day + format_time(sitting.begins_at).replace("时00分", "时")

@@ -1,4 +1,4 @@
-"""Load all records of one meeting that its papers need, once."""
+"""Load once all the records of one meeting that its documents need."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -102,7 +102,7 @@ class MeetingFacts:
 
     @property
     def days(self) -> tuple[date, date]:
-        """The first and the last day; today for a meeting without a date."""
+        """The meeting's first and last day; today for a meeting without a date."""
         first = self.event.held_on or timezone.localdate()
         return first, self.event.ended_on or first
 
@@ -128,7 +128,7 @@ class MeetingFacts:
 
     @property
     def counter_lists(self) -> list[str]:
-        """Lines such as 总监票人：张三, with a blank for a missing duty; none if all are empty."""
+        """A line of names for each vote-counting duty, blank if unfilled; none if all are."""
         sitting = self.sitting
         lists = {
             "总监票人": sitting.chief_scrutineer,
@@ -167,7 +167,7 @@ class MeetingFacts:
 
     @cached_property
     def typed_row(self) -> PresidiumMeeting | None:
-        """A presidium meeting's register row; None if its minutes were signed without it."""
+        """A presidium meeting's register row; None if its signed minutes predate its use."""
         if self.is_session:
             return None
         if self.sitting.signed_on:
@@ -179,14 +179,14 @@ class MeetingFacts:
 
     @property
     def was_held_on_paper(self) -> bool:
-        """Whether it is past and has attendance or a decision, but was never opened in the app."""
+        """Whether the meeting is past and has attendance or a decision, but was not run here."""
         if self.sitting.opened_at or self.days[1] >= timezone.localdate():
             return False
         row = self.typed_row
         return bool(self.present_at(None) or (row and (row.present or row.decision)))
 
     def has_draft(self, item: AgendaItem) -> bool:
-        """Whether an item votes on a draft resolution; one titled only at the close does not."""
+        """Whether an agenda item votes on a draft resolution, not on candidates or a bill."""
         if not item.decision or item.chooses:
             return False
         return item.pk not in self.bills or item.decision != resolution_title(self.bills[item.pk])
@@ -241,7 +241,7 @@ class MeetingFacts:
 
     @property
     def oath_leader(self) -> str:
-        """Who was named to lead the oath, or else the first who swears."""
+        """The name of whoever was chosen to lead the oath of office, or else takes it first."""
         sworn = (row.name for result in self.results for row in sworn_of(result))
         return self.sitting.oath_leader or next(sworn, "")
 
@@ -254,7 +254,7 @@ class MeetingFacts:
         return len(names) + awaited == 1 and not is_led and not self.has_former_wording
 
     def describe_sworn(self) -> str:
-        """Who takes the oath, as in 镇长张三，副镇长李四、王五; "" if nobody does."""
+        """Return the posts and names of those who take the oath of office; "" if nobody does."""
         return "，".join(
             result.item.post + "、".join(map(str, sworn))
             for result in self.results
@@ -262,7 +262,7 @@ class MeetingFacts:
         )
 
     def full_post(self, post: str) -> str:
-        """A post with the name of the body, as in 青山镇人民政府副镇长."""
+        """Return a post's title with the name of its congress or government before it."""
         town = self.town
         bare = post.removeprefix(town).removeprefix(f"{town[-1]}人大").removeprefix("人大")
         if bare in {"主席", "副主席"}:
@@ -284,7 +284,7 @@ class MeetingFacts:
 
     @property
     def is_held(self) -> bool:
-        """Whether it was opened on its page, or has signed minutes."""
+        """Whether the meeting was declared open in the program, or has signed minutes."""
         return bool(self.sitting.opened_at or self.sitting.signed_on)
 
     @property
@@ -294,7 +294,7 @@ class MeetingFacts:
 
     @property
     def parts(self) -> list[tuple[SessionSitting | None, list[VoteResult]]]:
-        """The agenda by sitting; items without one come last."""
+        """Each sitting with its agenda items' results; items without a sitting come last."""
         parts = [
             (sitting, [result for result in self.results if result.item.sitting == sitting])
             for sitting in (*self.timetable.sittings, None)
@@ -310,7 +310,7 @@ class MeetingFacts:
         return len(self.timetable.rolls[sitting.pk] & self.members)
 
     def title(self, subject: str) -> str:
-        """A title of the meeting's name and a subject, broken where the name allows it."""
+        """Return a document title of the meeting's name and `subject`, on two lines."""
         congress, mark, meeting = self.name.partition("人民代表大会")
         return f"{congress}{mark}\n{meeting}{subject}"
 
@@ -321,7 +321,7 @@ class MeetingFacts:
 
 
 def term_name(township: int, day: date) -> str:
-    """Return the town's term on that day, as in 第十八届; "" if its dates do not tell."""
+    """Return the name of the town's congress term on that day; "" if its dates do not tell."""
     terms = Term.objects.filter(township=township, level=Level.TOWNSHIP, number__range=(1, 99))
     possible = list(terms.exclude(began_on__gt=day).exclude(ended_on__lte=day))
     if len(possible) > 1:

@@ -1,4 +1,4 @@
-"""The letters on one source's follow-ups with one unit: hand-over, reminder and reply."""
+"""Write the hand-over, reminder and reply letters on a government unit's follow-up tasks."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -40,7 +40,7 @@ class UnitLetters:
 
     @property
     def names(self) -> dict[str, str]:
-        """The letters that can be written now, by their codes."""
+        """The names of the letters that can be written now, by their codes."""
         names = {HAND_OVER: source_kind(self.items[0].book).letter}
         if any(item.state in OWED for item in self.items):
             names[URGE] = "催办函"
@@ -57,7 +57,7 @@ def letters_by_unit(items: Sequence[FollowUp]) -> dict[str, UnitLetters]:
 
 
 def write_letter(letters: UnitLetters, code: str, source: SourceRecord, today: date) -> Paper:
-    """Return the letter with that code; what is not recorded is an open blank."""
+    """Return the hand-over, reminder or reply letter `code`, with blanks for what is unknown."""
     write = {HAND_OVER: _hand_over, URGE: _urge, REPLY: _reply}[code]
     histories = [history_of(item) for item in letters.items]
     if code == HAND_OVER:
@@ -66,14 +66,16 @@ def write_letter(letters: UnitLetters, code: str, source: SourceRecord, today: d
 
 
 def _last_handed_on(histories: Sequence[History], today: date) -> date:
-    return max(step.taken_on or today for one in histories if (step := one.latest(*SETS_UNIT)))
+    return max(
+        step.taken_on or today for history in histories if (step := history.latest(*SETS_UNIT))
+    )
 
 
 def _held_on(letters: UnitLetters, day: date) -> list[History]:
     """Return the unit's follow-up tasks as of `day`, even if reassigned or dropped later."""
     then = [history_of(item, day) for item in letters.source_items]
-    held = letters_by_unit([one.item for one in then])[letters.unit].items
-    return [one for one in then if one.item in held]
+    held = letters_by_unit([history.item for history in then])[letters.unit].items
+    return [history for history in then if history.item in held]
 
 
 def _heading(source: SourceRecord, ending: str) -> str:
@@ -85,7 +87,7 @@ def _hand_over(histories: Sequence[History], source: SourceRecord, today: date) 
     """Return the letter that hands tasks to a unit, with the deadlines as originally set."""
     first = histories[0].item
     kind, office = source_kind(first.book), office_of(first.township)
-    steps = [(one.item, step) for one in histories if (step := one.latest(*SETS_UNIT))]
+    steps = [(history.item, step) for history in histories if (step := history.latest(*SETS_UNIT))]
     occasion = OCCASIONS.get(first.book, USUAL_OCCASION).format(office=office, title=source.title)
     day = f"{format_day(source.day)}，" if source.day else ""
     blocks = [body(f"{day}{occasion}。现将以下{len(steps)}个事项交你单位研究办理：")]
@@ -100,13 +102,15 @@ def _hand_over(histories: Sequence[History], source: SourceRecord, today: date) 
 
 
 def _urge(histories: Sequence[History], source: SourceRecord, today: date) -> Paper:
-    owed = [one for one in histories if one.item.state in OWED]
+    owed = [history for history in histories if history.item.state in OWED]
     first = owed[0].item
     office = office_of(first.township)
     blocks = [body(f"{office}就“{source.title}”交你单位办理的事项，尚有{len(owed)}项未办结：")]
-    for number, one in enumerate(owed, 1):
+    for number, history in enumerate(owed, 1):
         blocks.append(
-            body(f"{number}.{end_sentence(one.item.text)}（{'，'.join(_terms(one, today))}）")
+            body(
+                f"{number}.{end_sentence(history.item.text)}（{'，'.join(_terms(history, today))}）"
+            )
         )
     blocks.append(body("请抓紧办理并书面答复；不能按期办结的，请说明进展、原因和预计办结时间。"))
     return letter_to_unit(
@@ -129,10 +133,10 @@ def _terms(history: History, today: date) -> Iterator[str]:
 def _reply(histories: Sequence[History], source: SourceRecord, today: date) -> Paper:
     """Return a unit's reply letter, using only its own words from the current round of handling."""
     first = histories[0].item
-    answers = [one.in_round(Verb.ANSWER, Verb.PROGRESS) for one in histories]
+    answers = [history.in_round(Verb.ANSWER, Verb.PROGRESS) for history in histories]
     blocks = [body(f"现将“{source.title}”交办的{len(histories)}个事项的办理情况答复如下：")]
-    for number, (one, answer) in enumerate(zip(histories, answers, strict=True), 1):
-        blocks.append(body(f"{number}.{end_sentence(one.item.text)}"))
+    for number, (history, answer) in enumerate(zip(histories, answers, strict=True), 1):
+        blocks.append(body(f"{number}.{end_sentence(history.item.text)}"))
         if answer and answer.words:
             label = "落实情况" if answer.verb == Verb.ANSWER else "尚在办理"
             blocks += map(body, f"{label}：{end_sentence(answer.words)}".splitlines())

@@ -1,4 +1,4 @@
-"""Rows of a printed form whose height follows from their texts."""
+"""Build the rows of a printed form, each high enough for its text."""
 
 from math import ceil
 
@@ -11,7 +11,7 @@ UNDATED = "　　年　　月　　日"
 def form_row(
     *cells: tuple[object, int], lines: int = 1, is_label: bool = False, size: float = TEXT_SIZE
 ) -> FormRow:
-    """A row of (text, width) cells, high enough for the longest text."""
+    """Return a form row of (text, width) cells, high enough for the longest text."""
     scale = size / SIZE
     needed = max(
         sum(

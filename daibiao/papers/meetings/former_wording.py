@@ -1,4 +1,4 @@
-"""How meetings that ended before items had kinds word their papers, which stay as they were."""
+"""Keep the old wording of documents for meetings held before agenda items had types."""
 
 from collections.abc import Sequence
 
@@ -7,13 +7,13 @@ from daibiao.records.congress.models.agenda import Topic
 
 
 def subject_of(item: AgendaItem) -> str:
-    """What a resolution is about, as its title gives it."""
+    """Return what an agenda item's resolution is about, taken from the resolution's title."""
     subject = item.decision.removeprefix("关于").removeprefix("批准")
     return subject.removesuffix("的决议").removesuffix("的决定")
 
 
 def report_on(item: AgendaItem, agenda: Sequence[AgendaItem]) -> tuple[str, str]:
-    """The speaker and the name of the report on a resolution's subject."""
+    """Return the speaker and the name of the report on which an item's resolution is passed."""
     subject = subject_of(item)
     words = (subject, "预算", "决算") if item.topic == Topic.BUDGET else (subject,)
     heard = [other for other in agenda if other.speaker and other.topic != Topic.BUDGET_REVIEW]

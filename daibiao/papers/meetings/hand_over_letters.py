@@ -1,4 +1,4 @@
-"""交办函: a covering letter to each unit for the session's suggestions that it was given."""
+"""Write a covering letter (交办函) to each government unit that got a session's suggestions."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,4 @@
-"""公告: the congress announces that a deputy's mandate has ended, and who was elected instead."""
+"""Build the announcement (公告) that a deputy's mandate has ended, naming any successor."""
 
 from datetime import date, timedelta
 

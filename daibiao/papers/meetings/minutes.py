@@ -1,4 +1,4 @@
-"""The minutes, merged with the clerk's edits, and their attendance and subsidy lists."""
+"""Build a meeting's minutes with the clerk's edits, and its attendance and subsidy lists."""
 
 import re
 from collections import Counter
@@ -21,7 +21,7 @@ from daibiao.papers.meetings.drafts import (
     table,
 )
 from daibiao.papers.meetings.facts import MeetingFacts
-from daibiao.papers.meetings.presidium_business import business_of
+from daibiao.papers.meetings.presidium_business import list_presidium_matters
 from daibiao.records.congress.models import AgendaItem, Inquiry, SessionSitting
 from daibiao.records.congress.models.agenda import SLATE_POSTS, Disposition, Topic, VoteWay
 from daibiao.records.congress.oaths import sworn_of
@@ -39,7 +39,10 @@ VOTE_COUNT = re.compile(r"\d+票")
 
 @dataclass(frozen=True)
 class MergedText:
-    """The merged minutes; `lapsed` are the clerk's paragraphs that changed records replaced."""
+    """Minutes with the clerk's edits merged in.
+
+    `lapsed` are the edited paragraphs that were dropped because their records changed.
+    """
 
     text: str
     lapsed: tuple[str, ...] = ()
@@ -73,7 +76,7 @@ def merge_edits(base: str, edited: str, current: str) -> MergedText:
 
 
 def generated_minutes(facts: MeetingFacts) -> str:
-    """The minutes as the records give them; the first line is the title."""
+    """Return the minutes generated from the records; the first line is the title."""
     body = facts.text(
         "minutes",
         {"会议概况": "\n".join(_overview(facts)), "会议经过": "\n".join(_proceedings(facts))},
@@ -86,7 +89,7 @@ def _title_suffix(facts: MeetingFacts) -> str:
 
 
 def current_minutes(facts: MeetingFacts) -> MergedText:
-    """The generated minutes with the clerk's edits."""
+    """Return the generated minutes with the clerk's edits merged in."""
     sitting, generated = facts.sitting, generated_minutes(facts)
     return merge_edits(sitting.minutes_base or generated, sitting.minutes or generated, generated)
 
@@ -118,7 +121,7 @@ def find_absent_scrutineers(facts: MeetingFacts) -> list[str]:
 
 
 def find_blanks(facts: MeetingFacts) -> list[str]:
-    """The lines of the edited minutes that have a blank, and the items with nothing under them."""
+    """Return the lines of the minutes that still have a blank, and the items without text."""
     lines = current_minutes(facts).text.splitlines()
     generated = generated_minutes(facts).splitlines()
     # A heading is still bare while the line that was generated after it follows it directly.
@@ -245,7 +248,7 @@ def _derived_lines(facts: MeetingFacts, item: AgendaItem) -> Iterator[str]:
     """Yield an item's minutes that follow from other items: presidium decisions and oaths."""
     if facts.sitting.has_brief_minutes or not facts.is_held:
         return
-    for matter in business_of(facts, item):
+    for matter in list_presidium_matters(facts, item):
         if line := matter.assumed if facts.has_assumed_decisions else matter.records:
             yield line
     if item.topic != Topic.OATH:

@@ -1,4 +1,4 @@
-"""The slip (交办单) and the reminder (催办函) by which an opinion goes to a unit on paper.
+"""Build the referral slip (交办单) and reminder (催办函) that send an opinion to a unit.
 
 Anybody at the unit may read them, so they name no resident. Those of a confidential opinion also
 leave out where, when and by whom it was heard.
@@ -55,7 +55,7 @@ def opinion_letters(opinion: Opinion) -> dict[str, str]:
 
 @dataclass(frozen=True)
 class _Handling:
-    """Who has the opinion in its present round, since when and until when."""
+    """The unit that now handles an opinion, with the dates of hand-over and deadline."""
 
     unit: object
     handed: date | None
@@ -136,7 +136,10 @@ def _box(lines: int, signer: str) -> str:
 
 
 def _day_handed_to_unit(opinion: Opinion) -> date | None:
-    """Return the day on which the present unit got it. Earlier releases dated no reassignment."""
+    """Return the day on which the opinion's present unit received it.
+
+    Earlier releases dated no reassignment.
+    """
     if change := former_values_of(opinion).filter(column="unit").last():
         return change.until
     acts = history_of([(opinion._meta.label, opinion.pk)])
@@ -145,7 +148,9 @@ def _day_handed_to_unit(opinion: Opinion) -> date | None:
 
 
 def _open_rework(opinion: Opinion) -> Rework | None:
-    return next((one for one in opinion.related("reworks") if one.resulted_on is None), None)
+    return next(
+        (rework for rework in opinion.related("reworks") if rework.resulted_on is None), None
+    )
 
 
 def _origin(opinion: Opinion) -> list[Fact]:

@@ -32,7 +32,7 @@ ALWAYS_SERVED = {
 
 
 def render(content: Printable, ending: str) -> bytes:
-    """A Word file or a PDF. Raises PdfUnavailable."""
+    """Return a meeting's document as the bytes of a Word or PDF file. Raises PdfUnavailable."""
     if isinstance(content, Volume):
         return volume_docx.write(content) if ending == "docx" else volume_pdf.write(content)
     if isinstance(content, tuple):
@@ -42,7 +42,7 @@ def render(content: Printable, ending: str) -> bytes:
 
 
 def find_paper(facts: MeetingFacts, key: str, version: int = 0) -> tuple[str, Printable] | None:
-    """The name and content of a paper or one of its versions; None if there is no such paper.
+    """Return the name and content of a meeting's document or an issued version, or None.
 
     `booklet` is the bound materials, `script` the scripts of all sittings, `hand-over` the
     covering letters to all units.
@@ -94,14 +94,14 @@ def _contents(facts: MeetingFacts) -> Iterator[tuple[str, Printable]]:
 
 
 def papers_of(facts: MeetingFacts, ending: str = "docx") -> Iterator[tuple[str, bytes]]:
-    """Every paper and every earlier version as (file name, content), in the folder's order."""
+    """Return (file name, content) for each of a meeting's documents and its earlier versions."""
     for number, (name, content) in enumerate(_contents(facts), 1):
         file_name = filter_file_name(f"{number:02d} {name}.{ending}".replace("/", "、"))
         yield file_name, render(content, ending)
 
 
 def meetings_held(township: Township, year: int) -> Iterator[Event]:
-    """The meetings of a year that were opened on their page."""
+    """Return the township's meetings of a year that were declared open in the program."""
     rows = Event.objects.filter(
         township=township, held_on__year=year, sitting__opened_at__isnull=False
     )

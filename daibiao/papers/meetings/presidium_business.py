@@ -1,4 +1,4 @@
-"""What the presidium settles at its sittings during a session, for the scripts and minutes."""
+"""Word what the presidium decides during a session, for the chair's scripts and the minutes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from daibiao.records.congress.roles import nominees
 
 
 @dataclass(frozen=True)
-class Business:
+class PresidiumMatter:
     """One matter for a presidium sitting: what the chair `says`, and what the minutes record.
 
     `records` has only what was entered, or what a vote of the congress implies, and may be empty.
@@ -26,7 +26,7 @@ class Business:
     records: str = ""
 
 
-def business_of(facts: MeetingFacts, item: AgendaItem) -> list[Business]:
+def list_presidium_matters(facts: MeetingFacts, item: AgendaItem) -> list[PresidiumMatter]:
     """Return the matters that a presidium sitting decides, for its first agenda item; else [].
 
     The sitting before the opening arranges the session, and the last before the closing plenary
@@ -80,8 +80,8 @@ def describe_candidates(facts: MeetingFacts, *, joint: bool | None = None) -> st
     )
 
 
-def _arrangements(facts: MeetingFacts, during: SessionSitting) -> Iterator[Business]:
-    yield Business("会议日程", "会议日程（草案）已经印发，请审议。", "通过会议日程。")
+def _arrangements(facts: MeetingFacts, during: SessionSitting) -> Iterator[PresidiumMatter]:
+    yield PresidiumMatter("会议日程", "会议日程（草案）已经印发，请审议。", "通过会议日程。")
     plenaries = {
         sitting.name: facts.host_of(sitting) or BLANK
         for sitting in facts.timetable.sittings
@@ -95,13 +95,13 @@ def _arrangements(facts: MeetingFacts, during: SessionSitting) -> Iterator[Busin
         for sitting, name in plenaries.items()
     )
     recorded = "" if BLANK in hosts else f"执行主席分工：{hosts}。"
-    yield Business("执行主席分工", f"建议{spoken}。", f"决定{hosts}。", recorded)
+    yield PresidiumMatter("执行主席分工", f"建议{spoken}。", f"决定{hosts}。", recorded)
     deadline = describe_deadline(facts)
     recorded = deadline if facts.sitting.deadline else ""
-    yield Business("截止时间", f"建议{deadline}", f"决定{deadline}", recorded)
+    yield PresidiumMatter("截止时间", f"建议{deadline}", f"决定{deadline}", recorded)
     if facts.elections:
         words = f"提名下列人选，提交全体代表酝酿：{describe_candidates(facts, joint=False)}。"
-        yield Business(
+        yield PresidiumMatter(
             "主席团提名的候选人",
             f"建议主席团{words}（介绍候选人的情况。）",
             f"主席团{words}",
@@ -109,13 +109,13 @@ def _arrangements(facts: MeetingFacts, during: SessionSitting) -> Iterator[Busin
         )
 
 
-def _submissions(facts: MeetingFacts) -> Iterator[Business]:
+def _submissions(facts: MeetingFacts) -> Iterator[PresidiumMatter]:
     items = [result.item for result in facts.results]
     voted = [result.item for result in facts.results if result.votes]
     if reviews := "、".join(
         facts.paper_name(item) for item in items if item.topic in {Topic.BILLS, Topic.BUDGET_REVIEW}
     ):
-        yield Business("审查报告", f"请审议{reviews}。", f"通过{reviews}。")
+        yield PresidiumMatter("审查报告", f"请审议{reviews}。", f"通过{reviews}。")
     if facts.elections:
         joint = describe_candidates(facts, joint=True)
         received = f"代表联名提名的有：{joint}。" if joint else "没有收到代表联名提名。"
@@ -123,7 +123,7 @@ def _submissions(facts: MeetingFacts) -> Iterator[Business]:
         recorded = received if joint else ""
         if all(item in voted for item in facts.elections):
             recorded += f"确定{final}"
-        yield Business(
+        yield PresidiumMatter(
             "正式候选人",
             f"提名已经截止，{received}根据多数代表的意见，建议确定{final}",
             f"{received}确定{final}",
@@ -133,16 +133,16 @@ def _submissions(facts: MeetingFacts) -> Iterator[Business]:
         number = len(nominees(item)) or BLANK
         words = f"将{number}个民生实事候选项目提请大会票决，从中选定{item.places}项。"
         recorded = f"决定{words}" if item in voted else ""
-        yield Business("民生实事候选项目", f"建议{words}", f"决定{words}", recorded)
+        yield PresidiumMatter("民生实事候选项目", f"建议{words}", f"决定{words}", recorded)
     for subject, describe in (("代表议案", _submit_bills), ("决议草案", _submit_drafts)):
         if words := describe(facts, items):
             submitted = describe(facts, voted)
             recorded = f"决定{submitted}" if submitted else ""
-            yield Business(subject, f"建议{words}", f"决定{words}", recorded)
+            yield PresidiumMatter(subject, f"建议{words}", f"决定{words}", recorded)
 
 
 def _submit_bills(facts: MeetingFacts, items: Sequence[AgendaItem]) -> str:
-    """The words that put these items' bills to the vote; "" if there are none."""
+    """Return the sentence that puts these agenda items' bills to the vote; "" if there are none."""
     listed = [item for item in items if item.book == "bills"]
     if facts.has_former_wording:
         listed = [item for item in listed if is_bill_vote(item)]

@@ -1,4 +1,4 @@
-"""The ballot, tally sheet and feedback letters of a meeting that rates several subjects."""
+"""Build the ballot, tally sheet and feedback letters of a meeting that rates deputies or units."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""The usual text of a resolution, from its kind of business and the record that it decides on."""
+"""Build the default text of a resolution from its topic and the record that it decides on."""
 
 import re
 
@@ -118,7 +118,7 @@ def _find_named_report(facts: MeetingFacts, item: AgendaItem) -> tuple[str, str]
 
 
 def _key_words(title: str) -> str:
-    """A title without the particles in which a report and its resolution differ."""
+    """Return a title without the particles in which a report and its resolution differ."""
     return title.replace("关于", "").replace("的", "")
 
 
@@ -142,7 +142,7 @@ def _given_by(speaker: str, report: str) -> str:
 
 
 def _speaker(facts: MeetingFacts, item: AgendaItem) -> str:
-    """Who gave the report that the resolution is on; "" if the agenda does not say."""
+    """Return who gave the report that the item's resolution is on; "" if unknown."""
     title = HEARD_AS.get(item.topic)
     heard = (
         other for other in facts.agenda if other.speaker and title and title.search(other.title)

@@ -1,4 +1,4 @@
-"""The reports to a session on credentials, bills and the budget."""
+"""Build the review reports to a session on deputies' credentials, on bills and on the budget."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
@@ -66,7 +66,7 @@ def _report(
 
 
 def _since_last_session(event: Event) -> tuple[date, date]:
-    """From the day after the session before, or a year back, to this session's last day."""
+    """Return the span from after the previous session, or a year back, to this one's last day."""
     first = event.held_on or timezone.localdate()
     last = (
         Event.objects.counted()
@@ -187,7 +187,7 @@ def build_bills_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
 
 
 def budgets(facts: MeetingFacts) -> list[Budget]:
-    """The registered budgets of the session's year and the year before."""
+    """Return the recorded budgets of the year before the session and of the session's year."""
     year = facts.days[0].year
     return [
         budget
@@ -243,7 +243,7 @@ def _describe_balance(budget: Budget, stage: str, subject: str) -> str:
 def _review_past_year(
     last: Budget, stage: str, outcome: str, heading: str
 ) -> tuple[list[str], str]:
-    """The lines on a year's outturn at `stage`, and the sentence on its balance."""
+    """Return lines on a year's revenue and spending at `stage`, and a sentence on its balance."""
     lines = [_describe_totals(last, stage, "完成", last, _budget_in_force(last))]
     if last.lines:
         lines.append(_budget_table(last, PLANNED | {stage: heading}))
@@ -260,7 +260,7 @@ def _outturn_stage(facts: MeetingFacts, last: Budget) -> str:
 
 
 def missing_budget_figures(facts: MeetingFacts) -> list[tuple[int, str]]:
-    """The year and the register's heading of each column that the review needs and lacks."""
+    """Return (year, column heading) for each budget number that the review needs and lacks."""
     year, asked = facts.days[0].year, facts.fiscal_topics or {Topic.BUDGET}
     last, this = (budget_of(facts.event.township_id, each) for each in (year - 1, year))
     needed = []

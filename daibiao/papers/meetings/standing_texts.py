@@ -1,4 +1,4 @@
-"""The standing texts: defaults, placeholders, and validation of an office's own wording."""
+"""The built-in wordings of meeting documents, and validation of an office's replacements."""
 
 import re
 import tomllib

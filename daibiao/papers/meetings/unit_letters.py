@@ -13,14 +13,14 @@ def office_of(town: Township) -> str:
 
 
 def placeholder(label: str) -> Run:
-    """Return a blank for what is not recorded."""
+    """Return a labelled blank to print in place of a value that is not recorded."""
     return Run(f"【{label}】", is_open=True)
 
 
 def letter_to_unit(
     town: Township, unit: object, title: str, blocks: Iterable[Block], on: date
 ) -> Paper:
-    """Return the letter, to be sealed; without a `unit` its addressee is a blank."""
+    """Return the presidium's letter to a government unit; without one the addressee is blank."""
     return Paper(
         title=line(title),
         addressee=line(f"{unit}：") if unit else (placeholder("承办单位"), Run("：")),

@@ -1,4 +1,4 @@
-"""Compare each paper's last issued version with the current records."""
+"""Compare the last issued version of each meeting document with the current records."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -32,9 +32,9 @@ CHECKED_FOR_BLANKS = frozenset(
 
 @dataclass(frozen=True)
 class PaperState:
-    """A paper with its issued versions.
+    """A meeting's document with its issued versions.
 
-    `paper` is None if an issued paper no longer applies, like the certificate of a loser.
+    `paper` is None if an issued document no longer applies, like the certificate of a loser.
     """
 
     facts: MeetingFacts
@@ -52,7 +52,7 @@ class PaperState:
 
     @cached_property
     def item(self) -> AgendaItem | None:
-        """The agenda item on whose page a resolution is worded or a report is chosen."""
+        """The agenda item that this resolution or report belongs to, or None."""
         items = {f"decision-{item.pk}": item for item in self.facts.agenda}
         items |= {result.item.topic: result.item for result in report_items(self.facts)}
         return items.get(self.key)
@@ -111,7 +111,7 @@ class PaperState:
 
     @property
     def has_blanks(self) -> bool:
-        """Whether a paper for the deputies still lacks a record."""
+        """Whether a document for the deputies still has a blank for a missing record."""
         is_checked = self.key in CHECKED_FOR_BLANKS
         if self.section is Section.RESOLUTIONS and self.item:
             is_checked = not self.item.chooses  # a ballot fills its own blanks
@@ -120,7 +120,7 @@ class PaperState:
 
     @property
     def draft_mark(self) -> str:
-        """A label such as （草稿，尚未印发） for a paper that is not final; otherwise ""."""
+        """A label saying that the document is a draft or not yet issued; "" if it is final."""
         sitting = self.facts.sitting
         is_open = not (sitting.closed_at or sitting.signed_on or self.versions)
         if self.key == "minutes" and is_open and not self.facts.was_held_on_paper:
@@ -151,7 +151,7 @@ class PaperState:
 
 
 def paper_states(facts: MeetingFacts) -> dict[str, PaperState]:
-    """Every paper that the meeting has or has issued, by key."""
+    """Return, by key, every document that the meeting has or has issued, with its versions."""
     issued = defaultdict(list)
     for row in facts.event.issued_papers.all():
         issued[row.key].append(row)

@@ -1,4 +1,4 @@
-"""The session's reports that the report writer supplies: on work and on suggestions."""
+"""Find and build the reports that a session hears on the presidium's work and on suggestions."""
 
 import re
 from dataclasses import replace
@@ -101,14 +101,14 @@ def find_report(facts: MeetingFacts, item: AgendaItem) -> Report | None:
 
 
 def years_reported(facts: MeetingFacts) -> str:
-    """How long the period of the presidium's report is, such as 四年; "" without a report."""
+    """Return in words how many years the presidium's work report covers; "" without a report."""
     items = (r.item for r in report_items(facts) if r.item.topic == Topic.OWN_WORK)
     report = next(filter(None, (find_report(facts, item) for item in items)), None)
     return years_in_words(Period(report.first, report.last)) if report else ""
 
 
 def describe_source(facts: MeetingFacts, item: AgendaItem) -> str:
-    """A sentence on where the item's paper comes from."""
+    """Return a sentence that tells the clerk where an agenda item's report text comes from."""
     report = find_report(facts, item)
     if item.report_text:
         return f"取自{report or '代表建议台账'}，文字已留存。"
@@ -116,7 +116,7 @@ def describe_source(facts: MeetingFacts, item: AgendaItem) -> str:
 
 
 def has_text(facts: MeetingFacts, item: AgendaItem) -> bool:
-    """Whether there is a paper for the item. The one on suggestions can always be drafted."""
+    """Whether an agenda item has a report to print; that on suggestions can always be drafted."""
     return item.topic == Topic.SUGGESTIONS or bool(item.report_text or find_report(facts, item))
 
 
@@ -131,12 +131,12 @@ def build_report(facts: MeetingFacts, result: VoteResult) -> MeetingDraft:
 
 
 def reported_year(facts: MeetingFacts) -> int:
-    """The year that the session's reports look back on."""
+    """Return the year that the session's reports look back on."""
     return year_heard_at_session(facts.event.township_id, facts.days[0])
 
 
 def _build_own_report(facts: MeetingFacts, report: Report) -> MeetingDraft:
-    """The last signed edition, or else the text so far, marked as a draft."""
+    """Return the report's last signed edition, or else its current text labelled as a draft."""
     edition = report.editions.order_by("number").last()
     draft = _as_draft(
         facts, from_stored(edition.paragraphs) if edition else draft_of_report(report)
@@ -182,7 +182,7 @@ def _lines(paper: Paper) -> list[str]:
 
 
 def _as_draft(facts: MeetingFacts, text: ReportText) -> MeetingDraft:
-    """The words and tables of a report, without its pictures."""
+    """Return a report's text and tables as a meeting document, without its pictures."""
     paper = paper_of(text)
     lines = _lines(paper)
     for annex in paper.annexes:

@@ -1,1 +1,1 @@
-"""The content of wall boards, posters, reception notices and QR labels."""
+"""Build the wall boards, posters, reception notices and QR labels of deputies' homes."""

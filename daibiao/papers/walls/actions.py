@@ -40,7 +40,7 @@ class Choice:
 
 
 def print_wall(*, home: Home, choice: Choice, on: date, site: str, by: Author) -> list[Board]:
-    """Build a home's chosen boards and record their editions. Raises NotAllowed.
+    """Build a home's chosen wall boards and record them as printed. Raises NotAllowed.
 
     A home without a QR code gets one.
     """

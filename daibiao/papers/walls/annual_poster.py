@@ -1,4 +1,4 @@
-"""The yearly poster: the deputies' work in everyday language, from the current figures."""
+"""Build the yearly poster that presents the deputies' work and statistics to the public."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -19,7 +19,10 @@ HOMES = "homes.built"
 
 @dataclass(frozen=True)
 class PosterFigure:
-    """A figure's caption. `more` is a template for the `second` figure, omitted if that is 0."""
+    """A statistic on the yearly poster, with its caption.
+
+    `more` is a text template for a `second` statistic, omitted if that is 0.
+    """
 
     code: str
     caption: str
@@ -57,7 +60,7 @@ POSTER_FIGURES = (
 
 
 def build_poster(township: Township, period: Period, site: str) -> Poster:
-    """Return a poster with up to eight non-zero figures."""
+    """Return the yearly poster on the deputies' work, with up to eight non-zero statistics."""
     codes = dict.fromkeys(
         code for figure in POSTER_FIGURES for code in (figure.code, figure.second) if code
     )
@@ -93,7 +96,7 @@ def _tiles(counted: Counts) -> Iterator[Tile]:
 
 
 def _number(counted: Counts, code: str) -> int:
-    """Return 0, which is not printed, for a total of which only a part is recorded."""
+    """Return a statistic's value for the poster; 0, which is not printed, if it is incomplete."""
     if not code or counted[code].basis.is_partial:
         return 0
     value = counted[code].value

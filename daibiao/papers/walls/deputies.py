@@ -1,4 +1,4 @@
-"""What the public may learn of a home's deputies, on its wall and behind its code."""
+"""Load the details of a home's deputies that may be shown on its wall and its public web page."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
@@ -59,7 +59,7 @@ class PublicDeputies:
 
     @cached_property
     def households(self) -> dict[int, Counter[str]]:
-        """By deputy, the number of households in each village: never whose they are."""
+        """The number of each deputy's contact households by village, without naming any."""
         persons = {member.person.pk for members in self.members.values() for member in members}
         by_deputy: dict[int, Counter[str]] = defaultdict(Counter)
         counted = (
@@ -79,7 +79,7 @@ class PublicDeputies:
 
     @cached_property
     def portraits(self) -> dict[int, str]:
-        """By deputy, the digest of the newest photograph that they let be shown."""
+        """By deputy, the file digest of the newest photograph that the deputy agreed to show."""
         keys = self._consented.keys(Part.PICTURE, Attachment)
         if not keys:
             return {}
@@ -90,7 +90,7 @@ class PublicDeputies:
         return person.phone if self._consented.may_show(Part.PHONE, Person, person.pk) else ""
 
     def receptions(self, home: Home, period: Period) -> list[Reception]:
-        """Return the home's held and planned reception days on which somebody serves."""
+        """Return the home's held and planned reception days that have a deputy on duty."""
         if period not in self._receptions:
             rows = Reception.objects.filter(
                 event__home__in=self.homes,
@@ -130,7 +130,7 @@ def dates_of(days: Sequence[Reception]) -> list[date]:
 
 
 def _describe_households(paired: Counter[str]) -> str:
-    """Return words such as 联系柳湾村3户、上堡村2户."""
+    """Return a phrase with the number of a deputy's contact households in each village."""
     if not paired:
         return ""
     if len(paired) > MAX_VILLAGES:

@@ -1,4 +1,4 @@
-"""Store what a board showed when it was printed, and say why it is out of date."""
+"""Store what a wall board showed when it was printed, and tell why it is now out of date."""
 
 import hashlib
 import json
@@ -23,7 +23,7 @@ _COMBINED_MONTHS = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # older boards wr
 
 
 @dataclass(frozen=True)
-class Stale:
+class StaleBoard:
     """A printed board that no longer matches the registers.
 
     It `has_successor` if a newer edition that matches them is printed and does not hang yet.
@@ -77,7 +77,7 @@ def editions_in_use(town: Township, homes: Sequence[Home] | None) -> list[list[B
     in_use: dict[tuple[int, BoardKind], list[BoardPrint]] = {}
     for row in rows:
         key = row.board.home_id, kind_of(row)
-        hanging = [one for one in in_use.get(key, ()) if one.board.put_up_on]
+        hanging = [printed for printed in in_use.get(key, ()) if printed.board.put_up_on]
         in_use[key] = [row] if row.board.put_up_on else [*hanging, row]
     return list(in_use.values())
 
@@ -88,7 +88,7 @@ def kind_of(printed: BoardPrint) -> BoardKind:
 
 
 def printed_deeds(prints: Iterable[BoardPrint], year: int) -> list[str] | None:
-    """Return the achievements' titles on a year's printed 代表履职情况 board; None if unprinted."""
+    """Return the achievements listed on the printed board of a year's work; None if unprinted."""
     for printed in prints:
         if kind_of(printed) is BoardKind.WORK and printed.contents["year"] == year:
             return [deed["title"] for deed in printed.contents["deeds"]]
@@ -97,7 +97,7 @@ def printed_deeds(prints: Iterable[BoardPrint], year: int) -> list[str] | None:
 
 def stale_boards(
     town: Township, on: date, site: str, homes: Sequence[Home] | None = None
-) -> list[Stale]:
+) -> list[StaleBoard]:
     """Return the boards that are out of date, of `homes` or of all."""
     boards = editions_in_use(town, homes)
     if not boards:
@@ -106,18 +106,18 @@ def stale_boards(
     return [stale for editions in boards if (stale := find_stale(editions, walls))]
 
 
-def find_stale(editions: Sequence[BoardPrint], walls: Walls) -> Stale | None:
+def find_stale(editions: Sequence[BoardPrint], walls: Walls) -> StaleBoard | None:
     """Return the first outdated printing among one board's `editions_in_use`, or None.
 
     A hanging one stays outdated until another is hung in its place, not merely printed.
     """
     changes = {row: find_changes(row, walls) for row in editions}
     row = next((row for row in editions if changes[row]), None)
-    return Stale(row.board.home, row, changes[row], not changes[editions[-1]]) if row else None
+    return StaleBoard(row.board.home, row, changes[row], not changes[editions[-1]]) if row else None
 
 
 def find_changes(printed: BoardPrint, walls: Walls) -> tuple[str, ...]:
-    """Return why the printing is out of date; that some of its days have passed is no reason."""
+    """Return the reasons why a printed board is out of date; past reception days are none."""
     home, before = printed.board.home, printed.contents
     if "kind" not in before:
         return tuple(_single_board_changes(printed, walls))
@@ -231,13 +231,13 @@ def _single_board_changes(printed: BoardPrint, walls: Walls) -> Iterator[str]:
         return "、".join(f"{month}月{found[2]}日" for month in found[1].split("、"))
 
     deputies = [
-        {key: one.get(key, "") for key in ("name", "mandate", "area", "phone")}
-        | {"duty": _COMBINED_MONTHS.sub(expand, one["duty"]), "portrait": one["photo"]}
-        for one in before["deputies"]
+        {key: deputy.get(key, "") for key in ("name", "mandate", "area", "phone")}
+        | {"duty": _COMBINED_MONTHS.sub(expand, deputy["duty"]), "portrait": deputy["photo"]}
+        for deputy in before["deputies"]
     ]
     if before["home"] != home.name:
         yield "名称有变"
-    yield from _deputy_changes(deputies, [asdict(one) for one in walls.listed(home, period)])
+    yield from _deputy_changes(deputies, [asdict(deputy) for deputy in walls.listed(home, period)])
     if before["year"] < walls.on.year and before["plan"]:
         yield f"印的是{before['year']}年的安排"
     rules = [[walls.hide(str(rule)), walls.hide(rule.gist)] for rule in walls.rules_of(home)]

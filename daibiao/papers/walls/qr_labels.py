@@ -1,4 +1,4 @@
-"""QR code labels, six to an A4 sheet."""
+"""Build printable QR code labels for homes and deputies, six to an A4 sheet."""
 
 from collections.abc import Iterable
 
@@ -8,7 +8,7 @@ from daibiao.text.documents.labels import Label, write_labels
 
 
 def build_home_labels(homes: Iterable[Home], site: str) -> bytes | None:
-    """Return the labels, or None if no home has an active code."""
+    """Return printable labels with the homes' QR codes, or None if none has an active code."""
     doors = Door.objects.filter(home__in=homes, closed_on=None).select_related("home__township")
     codes = [
         Label(town=str(door.home.township), home=door.home.name, address=f"{site}{door.path}")

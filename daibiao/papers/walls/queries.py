@@ -1,4 +1,4 @@
-"""Find a home by its name and a town's QR code, and tell a private telephone."""
+"""Look up a deputies' home by name and a town's QR code, and recognise mobile numbers."""
 
 from daibiao.core.places.models import Door, Home, HomeState, Township
 from daibiao.lib.personal_numbers import fold_digits, has_mobile
@@ -10,7 +10,10 @@ class UnknownHome(Refused):
 
 
 def first_door(township: Township) -> Door | None:
-    """Return the first active QR code, or None. Any home's page serves the whole town."""
+    """Return the first active QR code of the township's homes, or None.
+
+    The public page of any home serves the whole town.
+    """
     homes = Home.objects.filter(township=township).exclude(state=HomeState.CLOSED)
     return Door.objects.filter(home__in=homes, closed_on=None).order_by("home", "pk").first()
 

@@ -1,4 +1,4 @@
-"""Build a home's boards from the registers. A board that would be empty is not built."""
+"""Build a deputies' home's wall boards from the registers, leaving out empty ones."""
 
 import re
 from collections import Counter
@@ -65,7 +65,10 @@ class Walls(PublicDeputies):
         kinds: Collection[BoardKind] = tuple(BoardKind),
         deeds: Collection[str] | None = None,
     ) -> list[Board]:
-        """Return a home's non-empty boards of `kinds`; 代表履职情况 uses `year` and `deeds`."""
+        """Return a home's non-empty wall boards of these `kinds`.
+
+        `year` and `deeds` are for the board on the deputies' year of work.
+        """
         builders: dict[BoardKind, Callable[[], Content | None]] = {
             BoardKind.ROSTER: lambda: self._with_counts(home, self.roster(home)),
             BoardKind.PLAN: lambda: self.plan(home, self.plan_year(home)),
@@ -95,7 +98,7 @@ class Walls(PublicDeputies):
 
     @cached_property
     def hanging(self) -> set[tuple[int, str]]:
-        """The key of the home and the name of each board that hangs."""
+        """The (home's primary key, board name) of each wall board that is now hanging."""
         rows = WallBoard.objects.counted().filter(home__in=self.homes, taken_down_on=None)
         return set(rows.values_list("home", "board"))
 
@@ -110,9 +113,10 @@ class Walls(PublicDeputies):
         return dict(Village.objects.filter(township=self.town).values_list("pk", "name"))
 
     def roster(self, home: Home) -> Roster | None:
-        """Return the deputies by group, without the counts above them."""
+        """Return the content of the board of a home's deputies, by group; None without any."""
         members = sorted(
-            self.members[home.pk], key=lambda one: (one.group is None, one.group and one.group.pk)
+            self.members[home.pk],
+            key=lambda member: (member.group is None, member.group and member.group.pk),
         )
         if not members:
             return None
@@ -161,16 +165,21 @@ class Walls(PublicDeputies):
     # 年度活动计划
 
     def plan_items(self, home: Home, year: int) -> tuple[list[Planned], bool]:
-        """Return the home's own plan or else the town's, and whether it is the town's."""
+        """Return the home's work plan items or else the town's, and whether they are the town's."""
         if year not in self._plans:
             self._plans[year] = year_plan(self.town, self.on, year)
         groups = {member.group for member in self.members[home.pk] if member.meets_here}
         plan = self._plans[year]
-        own = [one for one in plan if one.item.home == home or one.item.group in groups]
-        return own or [one for one in plan if not (one.item.home or one.item.group)], not own
+        own = [entry for entry in plan if entry.item.home == home or entry.item.group in groups]
+        return own or [
+            entry for entry in plan if not (entry.item.home or entry.item.group)
+        ], not own
 
     def plan_year(self, home: Home) -> int:
-        """Return this year, or the next once it has a plan and this one is ending or has none."""
+        """Return the year whose work plan goes on the wall.
+
+        That is this year, or the next once it has a plan and this one is ending or has none.
+        """
         year = self.on.year
         is_over = self.on.month == MONTHS or not self.plan_items(home, year)[0]
         return year + 1 if is_over and self.plan_items(home, year + 1)[0] else year
@@ -191,7 +200,7 @@ class Walls(PublicDeputies):
         return Plan(year, f"{owner}{year}年活动安排", lines, days, note)
 
     def _reception_time(self, home: Home, year: int) -> str:
-        """Return words such as 每月15日 9:00—11:30, or "" if the days have no pattern."""
+        """Return the home's regular reception day and hours as text, or "" if irregular."""
         days = self.receptions(home, Period.year(year))
         pattern = describe_pattern(dates_of(days))
         hours = Counter(day.hours for day in days if day.hours).most_common(1)
@@ -236,7 +245,7 @@ class Walls(PublicDeputies):
 
 
 def full_name(home: Home) -> str:
-    """Return the name with the town's before it, once: 青山镇 and 镇机关 make 青山镇机关."""
+    """Return a home's name prefixed with its town's, without repeating any part."""
     town = str(home.township)
     if home.name.startswith(town):
         return home.name
@@ -248,7 +257,7 @@ def with_photos(board: Board) -> Board:
     """Return the board with its deputies' photographs loaded, if it has any."""
     if not isinstance(board.content, Roster):
         return board
-    deputies = (replace(one, photo=_photo(one.portrait)) for one in board.content.deputies)
+    deputies = (replace(deputy, photo=_photo(deputy.portrait)) for deputy in board.content.deputies)
     return replace(board, content=replace(board.content, deputies=tuple(deputies)))
 
 
@@ -264,21 +273,21 @@ def _plan_lines(items: Sequence[Planned], clear: Callable[[str], str]) -> list[P
 
     Each item is redacted separately, so that a private one does not remove the others.
     """
-    what = {one.item: clear(one.item.content) for one in items}
+    what = {entry.item: clear(entry.item.content) for entry in items}
 
     def month_of(planned: Planned) -> int:
         return planned.when.first.month if planned.when else MONTHS + 1
 
-    items = sorted((one for one in items if what[one.item] != LEFT_OUT), key=month_of)
+    items = sorted((entry for entry in items if what[entry.item] != LEFT_OUT), key=month_of)
     if len(items) <= MAX_PLAN_LINES:
         return [
-            PlanLine(_describe_time(one, clear), what[one.item], clear(one.item.place))
-            for one in items
+            PlanLine(_describe_time(entry, clear), what[entry.item], clear(entry.item.place))
+            for entry in items
         ]
     step = 1 if len({*map(month_of, items)}) <= MAX_PLAN_LINES else 2
     lines = []
-    for part, planned in groupby(items, key=lambda one: (month_of(one) - 1) // step):
-        first, contents = part * step + 1, [*dict.fromkeys(what[one.item] for one in planned)]
+    for part, planned in groupby(items, key=lambda entry: (month_of(entry) - 1) // step):
+        first, contents = part * step + 1, [*dict.fromkeys(what[entry.item] for entry in planned)]
         when = "其他" if first > MONTHS else f"{first}月" if step == 1 else f"{first}—{first + 1}月"
         rest = "等" if len(contents) > MAX_ITEMS_PER_LINE else ""
         lines.append(PlanLine(when, "、".join(contents[:MAX_ITEMS_PER_LINE]) + rest))
@@ -299,7 +308,7 @@ def _describe_time(planned: Planned, clear: Callable[[str], str]) -> str:
 
 
 def _rule_lines(rule: HouseRule) -> list[str]:
-    """Return the sentences of the gist, or else the first articles of the full text."""
+    """Return a house rule's summary as sentences, or else the first articles of its full text."""
     gist = rule.gist.strip()
     if not gist:
         articles = [line.strip() for line in rule.text.splitlines() if line.strip()]

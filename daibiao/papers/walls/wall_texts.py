@@ -1,4 +1,4 @@
-"""Build a home's rota, rules and duties as one paper, a sheet for each, to be edited in Word."""
+"""Build a home's duty rota, rules and duties as one Word document with a page for each."""
 
 from collections.abc import Sequence
 from dataclasses import replace

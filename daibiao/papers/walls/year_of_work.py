@@ -1,4 +1,4 @@
-"""The board 代表履职情况: a year's figures, and the matters that were solved in it."""
+"""Build the wall board on the deputies' year of work: its statistics and solved matters."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -51,7 +51,7 @@ _SUGGESTION_TITLE = re.compile(r"关于(.{4,}?)的(?:建议|意见|议案)")
 
 
 class YearOfWork:
-    """A home's work in a year, up to `today`. The town's own home shows the whole town."""
+    """Collects a home's work in a year up to `today`; the town's own home covers the whole town."""
 
     def __init__(self, home: Home, year: int, today: date, gate: PublicGate) -> None:
         self._home, self._year, self._today, self._gate = home, year, today, gate
@@ -163,7 +163,7 @@ def _remarked_deeds(rows: Iterable[tuple[str, str]]) -> Iterator[tuple[Deed, str
 
 
 def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = ()) -> str:
-    """Return the code of a figure for these deputies together, or "" if it cannot be narrowed.
+    """Return the code of a statistic restricted to these deputies, or "" if it cannot be.
 
     A group's figure counts only its present members, so the `former` ones are added singly.
     """
@@ -181,7 +181,7 @@ def of_members(code: str, members: Sequence[Member], former: Sequence[Member] = 
 
 
 def count_known(home: Home, period: Period, labels: dict[str, str]) -> tuple[Count, ...]:
-    """Return the totals of the labelled codes, without zeros and those recorded only in part."""
+    """Return the statistics in `labels` with their values, except zero and incomplete ones."""
     figures = [require_figure(code) for code in labels if code]
     totals = totals_of(home.township, period, figures)
     return tuple(

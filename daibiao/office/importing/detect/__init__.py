@@ -1,1 +1,1 @@
-"""Propose plans for a sheet and say what they assume. No cell is changed."""
+"""Work out how to read a sheet's tables, and list what that assumes. No cell is changed."""

@@ -1,4 +1,4 @@
-"""Keep what detection found, so that a later preview detects only the sheets that changed."""
+"""Cache the tables detected in each sheet, so that a new preview skips unchanged sheets."""
 
 import hashlib
 from collections.abc import Iterable

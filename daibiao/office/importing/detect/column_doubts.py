@@ -1,4 +1,4 @@
-"""The columns that have no default: unread numbers or states, and amounts of unclear unit."""
+"""Ask the user about unassigned columns of numbers or statuses, and about unclear money units."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -41,7 +41,7 @@ _INCOME_HEADING = re.compile("(?:人均|家庭|年).{0,3}收入(?!来源)")
 
 
 def fields_for_words(kind: RegisterSchema) -> list[ImportField]:
-    """Return the fields that a word such as 已答复 can set: choices, progress, step dates."""
+    """Return the fields that a status word can set: choices, progress and dates of steps."""
     fields = (field for field in kind.fields if field.name != kind.day)
     return [field for field in fields if field.kind in _STATE_KINDS or field.name == _PROGRESS]
 

@@ -1,4 +1,4 @@
-"""The columns whose use is a guess, each put as its words and what they would do."""
+"""Ask the user to confirm each column whose field was guessed, showing what its cells become."""
 
 import datetime as dt
 import re
@@ -254,7 +254,7 @@ def _date_evidence(column: _Column, year: int) -> str:
             continue
         in_year.append(day.year == (line.stated_year or year))
         days = [known_day(first_of(line.values.get(other))) for other in compared]
-        in_order += [day <= one if name == own else one <= day for one in days if one]
+        in_order += [day <= other if name == own else other <= day for other in days if other]
     if in_order:
         return "各行的日期先后对得上" if _are_most(in_order) else ""
     if name == own:
@@ -275,11 +275,13 @@ def _follows_balance(lines: Sequence[ImportLine]) -> bool:
 
 
 def _names_no_kind_of_sum(column: _Column) -> bool:
-    """Whether a heading is too vague to pick one of several money fields: 家庭年收入."""
+    """Whether a money column's heading is too vague to tell which of several amounts it is."""
     field = column.field
-    rivals = [one for one in column.kind.fields if one is not field and one.kind is Kind.MONEY]
+    rivals = [
+        other for other in column.kind.fields if other is not field and other.kind is Kind.MONEY
+    ]
     if field.kind is not Kind.MONEY or len(rivals) < MIN_RIVAL_SUMS:
         return False
-    own = set("".join(field.words)) - set("".join(word for one in rivals for word in one.words))
-    own |= set(field.heading).difference(*(one.heading for one in rivals))
+    own = set("".join(field.words)) - set("".join(word for rival in rivals for word in rival.words))
+    own |= set(field.heading).difference(*(rival.heading for rival in rivals))
     return own.isdisjoint(column.heading.spellings[-1])

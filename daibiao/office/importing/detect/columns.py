@@ -1,4 +1,4 @@
-"""Complete a table's plan with presets, register, columns and rules, keeping what is set."""
+"""Detect what a table's reading plan still lacks: reshapings, register, columns and rules."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -218,7 +218,7 @@ def _other_use(match: RegisterMatch, heading: ColumnHeading) -> str:
 
 
 def find_full_text(match: RegisterMatch) -> None:
-    """Map a leftover title-like column (建议内容 beside 建议标题) to the full-text field."""
+    """Map a second title-like column (建议内容 beside 建议标题) to the full-text field."""
     title, content = match.kind.field("title"), match.kind.field("content")
     if title is not None and content is not None and content in match.open:
         for heading in match.rest:

@@ -1,4 +1,4 @@
-"""Recognise a table without a header that continues the one on the sheet before it."""
+"""Recognise a table without a header as the continuation of the previous sheet's table."""
 
 from collections.abc import Sequence
 from dataclasses import replace

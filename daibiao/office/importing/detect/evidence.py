@@ -1,4 +1,4 @@
-"""Weigh the evidence that a table which fits a register is the congress's.
+"""Decide whether a table that fits a register really belongs to the People's Congress.
 
 Any office keeps lists of checks, visits, projects and money under the same headings.
 """
@@ -77,7 +77,7 @@ class TableEvidence(NamedTuple):
 
 @dataclass(frozen=True)
 class DeputyNames:
-    """Recognises deputies' names, stored or in the same upload."""
+    """A test of whether a name is a deputy's (`knows`), and whether any roster `exists`."""
 
     knows: Callable[[str], bool]
     exists: bool

@@ -1,4 +1,4 @@
-"""Find the columns that a user's plan names as the file does, or by their letters."""
+"""Resolve the columns that a user's reading plan names by original heading or by letter."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""List what a table's plan assumes: columns, a second register, the day, that events were held."""
+"""List the assumptions made in reading a table, as questions for the user to confirm."""
 
 from collections.abc import Iterator, Sequence
 from itertools import islice

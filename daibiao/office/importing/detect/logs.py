@@ -1,4 +1,4 @@
-"""Recognise the log of a home's open days, which holds both opinions and receptions."""
+"""Recognise a visitor log: one table that records both reception days and opinions."""
 
 from collections.abc import Sequence
 from copy import deepcopy

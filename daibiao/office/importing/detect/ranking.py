@@ -1,4 +1,4 @@
-"""Rank the other plans by which a table could be read."""
+"""Suggest other registers or layouts by which a table could be read, best first."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -20,8 +20,8 @@ def rank_alternatives(source: PreparedSheet, plan: TablePlan) -> list[TablePlan]
     sample = replace(source, sheet=replace(source.sheet, rows=source.sheet.rows[:last]))
     # The title may name the register of a table whose headings are all unknown.
     least = MIN_MAPPED_COLUMNS if plan.register else 0
-    candidates = (one for one in _candidates(sample, plan) if one.register)
-    plans = (one for one in candidates if mapped_columns(one) >= least)
+    candidates = (candidate for candidate in _candidates(sample, plan) if candidate.register)
+    plans = (candidate for candidate in candidates if mapped_columns(candidate) >= least)
     return sorted(plans, key=mapped_columns, reverse=True)
 
 
@@ -39,5 +39,7 @@ def _candidates(source: PreparedSheet, plan: TablePlan) -> Iterator[TablePlan]:
     # Turning a table whose columns are mostly understood gives only nonsense.
     if mapped_columns(plan) * 2 <= len(plan.columns):
         excluded = {plan.layout, "forms"} if is_plain_list(source.sheet.rows) else {plan.layout}
-        turned = (replace(bare, layout=one, steps=[]) for one in LAYOUTS if one not in excluded)
-        yield from filter(None, (identify(source, one) for one in turned))
+        turned = (
+            replace(bare, layout=layout, steps=[]) for layout in LAYOUTS if layout not in excluded
+        )
+        yield from filter(None, (identify(source, variant) for variant in turned))

@@ -1,4 +1,4 @@
-"""Find the other registers that a table feeds: groups in a roster, inspections in a diary."""
+"""Find the further registers that a table also fills, such as the groups in a roster."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -74,7 +74,7 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Register
 
 
 def _with_topics(match: RegisterMatch, splits: Sequence[SentenceSplit]) -> RegisterMatch:
-    """Map a column such as 说了些啥，定了些啥 to a meeting's topics, and return the match."""
+    """Map a column of what was discussed to a meeting's topics; return the column mapping."""
     field = next((field for field in match.open if field.name in _TOPIC_FIELDS), None)
     if field is None:
         return match
@@ -172,7 +172,7 @@ def words_under(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
 
 
 def _share_columns(match: RegisterMatch, secondary: RegisterMatch) -> RegisterMatch:
-    """Give `secondary` the columns, such as title and date, that only `match` found."""
+    """Add to the mapping `secondary` the shared columns, such as the date, found by `match`."""
     for name, heading in match.headings.items():
         field = secondary.kind.field(name)
         if field is not None and name not in secondary.columns:

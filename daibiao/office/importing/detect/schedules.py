@@ -1,4 +1,4 @@
-"""Tell a schedule from a record of what happened, by its title and its headings."""
+"""Tell a table of planned events from one of past events, by its title and its headings."""
 
 import re
 from collections.abc import Sequence

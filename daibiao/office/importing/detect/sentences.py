@@ -1,4 +1,4 @@
-"""Find columns of sentences (应到7人，实到6人) and the clauses that a register asks for."""
+"""Find columns whose sentences hold several values, to split them into separate columns."""
 
 import re
 from collections import Counter
@@ -47,7 +47,7 @@ def detect_splits(
     # What a table is about does not change because its cells say more.
     headings = wide.place.header.headings
     tries = ((headings[: len(table.place.header.headings)], table), (headings, wide))
-    found = (choose(heads, _sample(one), table.name).match for heads, one in tries)
+    found = (choose(heads, _sample(candidate), table.name).match for heads, candidate in tries)
     if (kind := kind or next((match.kind for match in found if match), None)) is None:
         return [], None
     letters = _letter_columns(table, kind)
@@ -62,9 +62,10 @@ def detect_splits(
         wide = split_sentences(table, splits)
         match = match_as(kind, wide.place.header.headings, _sample(wide))
     inside = (
-        one for one, _ in embedded_registers(match, wide.place.header.headings, _sample(wide))
+        embedded
+        for embedded, _ in embedded_registers(match, wide.place.header.headings, _sample(wide))
     )
-    taken = {heading.text for one in (match, *inside) for heading in one.headings.values()}
+    taken = {heading.text for mapping in (match, *inside) for heading in mapping.headings.values()}
     for split in splits:
         split.parts = [part for part in split.parts if part in taken]
     if not any(split.parts for split in splits):
@@ -222,7 +223,7 @@ def _answered_questions(rows: Sequence[Sequence[Any]], column: int) -> list[str]
 
 
 def _is_section_row(row: Sequence[Any], column: int) -> bool:
-    """Whether only the first cell is filled: 走访代表：吕树武."""
+    """Whether the row is a section title: `column` is the first, and the only one filled."""
     return column == 0 and len(row) > 1 and not any(cell not in ("", None) for cell in row[1:])
 
 
@@ -241,6 +242,6 @@ def _stage_questions(asked_in_each: Sequence[Sequence[str]]) -> list[str]:
 
 
 def _has_headcount_clause(clauses: Sequence[AnsweringClause]) -> bool:
-    """Whether the clauses are an action and a headcount: 慰问老党员，到场代表9人."""
+    """Whether there are several clauses, of which just one gives a value: a headcount."""
     counts = [q for clause in clauses for q, _ in clause.answers]
     return len(clauses) > 1 and len(counts) == 1 and HOW_MANY in counts[0] and is_known(counts[0])

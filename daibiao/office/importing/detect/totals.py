@@ -46,7 +46,7 @@ def is_summary_table(rows: Sequence[Sequence[Any]]) -> bool:
 
 
 def is_event_tally(match: RegisterMatch) -> bool:
-    """Whether events have a count instead of a date: 接待次数 beside a home."""
+    """Whether a table says how often events took place, instead of listing them by date."""
     if match.kind.slug not in EVENT_REGISTERS or match.matrix or match.kind.day in match.columns:
         return False
     return any(_HOW_OFTEN.search(heading.spellings[-1]) for heading in match.unknown_headings)

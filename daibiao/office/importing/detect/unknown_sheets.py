@@ -40,7 +40,7 @@ def explain_non_table(sheet: Sheet) -> str:
 
 
 def describe_unknown_sheet(sheet: Sheet, tab: str) -> ImportPage:
-    """Return an empty page that says why a sheet without a known header is not read.
+    """Return a result without records that says why a sheet with no known header is not read.
 
     It names the nearest registers, found by trying the widest row as the header.
     """
@@ -57,7 +57,7 @@ def describe_unknown_sheet(sheet: Sheet, tab: str) -> ImportPage:
 
 
 def unread_page(place: TableRegion, choice: RegisterChoice) -> ImportPage:
-    """Return an empty page that says why a table is not read: unknown, ambiguous or totals."""
+    """Return a result without records that says why the table is unknown, ambiguous or totals."""
     names = [kind.name for kind in choice.nearest[:2]]
     adds_up = choice.match or is_summary_table(place.sheet.rows[place.above : place.end])
     return ImportPage(

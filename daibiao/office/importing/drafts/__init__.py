@@ -1,1 +1,1 @@
-"""Draft rows, their keys, and the township's data that builders look up."""
+"""The database rows that an import proposes to write, and the township data they refer to."""

@@ -1,4 +1,4 @@
-"""The state of one import: the township with its people, places and events."""
+"""The township's people, places and events as one import sees them, stored or new."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
@@ -37,7 +37,10 @@ UNSAVED_UID_BASE = -1000  # keys are compared by hash, and hash(-1) equals hash(
 
 @dataclass(slots=True)
 class LeaveList:
-    """The people named on an event's attendance list; `first_line` has its head counts."""
+    """The people named on one event's attendance list, with their number by presence (`came`).
+
+    `first_line` is the parsed row that gives the event's head counts.
+    """
 
     event: Event
     first_line: Any = None
@@ -205,7 +208,7 @@ class ImportContext:
         return person
 
     def former(self, name: str) -> Person:
-        """Create a deputy who left before the roster was made."""
+        """Create and return a person for a deputy who left office before the roster was made."""
         person = Person(township=self.township, name=name)
         self.people.add(person)
         self._named.append(person)

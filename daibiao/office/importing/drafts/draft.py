@@ -1,4 +1,4 @@
-"""Draft rows: what a line proposes to write, before comparison with stored records."""
+"""The database rows that a spreadsheet row proposes, before comparison with stored records."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ from daibiao.office.parsing.lines import LineProblem, ProblemSeverity
 
 
 class LineAddress(NamedTuple):
-    """The file, sheet and row of a line."""
+    """Where a spreadsheet row is: its file, its sheet and its row number (`line`)."""
 
     file: str
     sheet: str

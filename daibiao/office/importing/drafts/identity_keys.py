@@ -1,4 +1,4 @@
-"""The keys by which two rows of a table count as the same fact."""
+"""The keys by which two database rows count as the same record."""
 
 from collections.abc import Iterable
 from datetime import date

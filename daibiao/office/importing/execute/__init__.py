@@ -1,1 +1,1 @@
-"""Turn a sheet into lines by following a plan."""
+"""Parse a sheet's tables into records, as its reading plan prescribes."""

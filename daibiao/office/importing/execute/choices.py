@@ -1,4 +1,4 @@
-"""Enforce a user's choices on cells and lines: ignored columns, word meanings, constants."""
+"""Apply a user's choices in reading a table: ignored columns, word meanings, fixed values."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence

@@ -1,4 +1,4 @@
-"""Tell what a part of a plan does to a table, by reading the table with it and without it."""
+"""Measure the effect of a rule or column by parsing the table with it and without it."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable

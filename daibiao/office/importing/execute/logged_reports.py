@@ -1,4 +1,4 @@
-"""Turn a log's row of 述职 into a report to voters for each deputy whom it names."""
+"""Turn an activity log's rows on deputies reporting to voters (述职) into a record per deputy."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

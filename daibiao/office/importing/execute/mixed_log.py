@@ -1,4 +1,4 @@
-"""Send the reception days, meetings, disputes and 述职 of a mixed log to their own registers."""
+"""Move an activity log's receptions, meetings, disputes and reports to their own registers."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -79,8 +79,12 @@ def _ask_for_outcome(line: ImportLine) -> None:
 
     A log records work done, so the dispute is not assumed to be open.
     """
-    if "outcome" not in line.values and all(one.field != "outcome" for one in line.problems):
-        choices = tuple(one.label for one in (Outcome.SETTLED, Outcome.OPEN, Outcome.FAILED))
+    if "outcome" not in line.values and all(
+        problem.field != "outcome" for problem in line.problems
+    ):
+        choices = tuple(
+            outcome.label for outcome in (Outcome.SETTLED, Outcome.OPEN, Outcome.FAILED)
+        )
         words = "没有写调解结果，请选一种。"
         line.doubt("outcome_unknown", words, field="outcome", choices=choices)
 
@@ -161,9 +165,11 @@ def _assign_outcome(match: RegisterMatch, rows: Sequence[Sequence[Any]]) -> None
     """Map a dispute's outcome to the first column that names one: 已调解成功 under 备注."""
     outcome, remark = match.kind.field("outcome"), match.headings.get("remark")
     for heading in (*match.rest, *filter(None, [remark])):
-        clauses = (one for row in rows for one in undated_clauses(word_at(row, heading.column)))
+        clauses = (
+            clause for row in rows for clause in undated_clauses(word_at(row, heading.column))
+        )
         is_result = _RESULT_HEADING.search(heading.text)
-        if outcome and is_result and any(is_listed(outcome.choices, one) for one in clauses):
+        if outcome and is_result and any(is_listed(outcome.choices, clause) for clause in clauses):
             match.rest.remove(match.free("remark") if heading == remark else heading)
             match.assign(outcome, heading, 0.0)
             return

@@ -1,4 +1,4 @@
-"""The general reshaping operators that a plan's steps name."""
+"""The table operations, such as split, merge and pivot, that a reading plan can name as steps."""
 
 import re
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Build the page of one register from a reshaped table and the columns that its plan names."""
+"""Parse a reshaped table into one register's records, by the columns in its reading plan."""
 
 from functools import partial
 from typing import Any
@@ -86,7 +86,7 @@ class PageBuilder:
         return match
 
     def page(self, first: RegisterMatch, feed: RelatedPlan | None = None) -> ImportPage:
-        """Return the records of all column blocks as one page; `first` maps the first block."""
+        """Return the records parsed from all blocks of repeated columns; `first` maps the first."""
         place, header = self.place, self.place.header
         common, sheet = (
             self._title_values(first),

@@ -1,4 +1,4 @@
-"""Built-in reshapings for particular layouts. A plan lists those that apply, by name."""
+"""The built-in reshapings of unusual table layouts, which a reading plan enables by name."""
 
 from collections.abc import Callable, Collection
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Distribute the rows of a table over its own register and the related ones of its plan."""
+"""Divide a table's rows between its main register and the further registers that it fills."""
 
 from collections.abc import Callable
 
@@ -8,7 +8,7 @@ from daibiao.office.importing.execute.mixed_matters import sort_matters
 from daibiao.office.importing.execute.pages import PageBuilder
 from daibiao.office.importing.layouts.columns.headcounts import headcount_page, is_only_attendance
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
-from daibiao.office.importing.layouts.splitters.equipment_lists import with_furnishings
+from daibiao.office.importing.layouts.splitters.equipment_lists import with_equipment
 from daibiao.office.importing.layouts.splitters.home_budgets import build_budget_page
 from daibiao.office.importing.layouts.splitters.logbook import (
     LOG,
@@ -62,7 +62,7 @@ def build_pages(builder: PageBuilder) -> list[ImportPage]:
 
 
 def _sorted_out(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
-    """Move rows whose wording points to another register off `page`; return their new pages."""
+    """Remove from `page` the rows worded for another register; return those, by register."""
     return [*sort_by_kind(builder, page, own), *sort_matters(builder, page, own)]
 
 
@@ -76,13 +76,13 @@ def _attendance_pages(
 
 
 def _derived_pages(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -> list[ImportPage]:
-    """Return `page` and any page of visits, equipment or activities listed in its cells.
+    """Return the parsed table `page`, and any visits, equipment or activities its cells list.
 
     At most one of the three applies.
     """
     generators = {
         "visits": with_visits(page, own, builder.workbook),
-        "equipment": with_furnishings(page, own),
+        "equipment": with_equipment(page, own),
         "activities": with_activities(page, own),
     }
     for name in filter(builder.rules.allows, generators):
@@ -94,7 +94,7 @@ def _derived_pages(builder: PageBuilder, page: ImportPage, own: RegisterMatch) -
 
 
 def _log_pages(builder: PageBuilder, own: RegisterMatch, feed: RelatedPlan) -> list[ImportPage]:
-    """Return a reception log as two pages: the reception days and the opinions raised."""
+    """Return a visitor log parsed twice: as reception days, and as the opinions raised."""
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
     opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
@@ -146,7 +146,7 @@ def _row_test(builder: PageBuilder, feed: RelatedPlan) -> Callable[[ImportLine],
 
 
 def _move_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> ImportPage:
-    """Remove the rows that belong to the register of `feed` from `own`; return their page.
+    """Remove from `own` the rows for the second register of `feed`, and return them parsed.
 
     All other rows stay in `own`, so that none is lost.
     """
@@ -171,7 +171,7 @@ def _copy_rows(builder: PageBuilder, own: ImportPage, feed: RelatedPlan) -> Impo
 def _copy_test(
     builder: PageBuilder, feed: RelatedPlan, other: RegisterMatch
 ) -> Callable[[ImportLine], bool]:
-    """Return a test of whether a row is also copied to `feed`; other rows keep all cells."""
+    """Return a function that tells whether a row also gives a record to the register of `feed`."""
     if feed.rows != "named":
         return _row_test(builder, feed)
     rows = builder.place.sheet.rows

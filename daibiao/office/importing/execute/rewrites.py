@@ -1,4 +1,4 @@
-"""Prepare whole sheets before their tables are read: the user's edits, then the legends."""
+"""Prepare a sheet for parsing: apply the user's cell edits, then expand codes and symbols."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace

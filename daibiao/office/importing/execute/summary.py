@@ -1,4 +1,4 @@
-"""How one table was read, in the terms that a user confirms: for the page, the command and JSON."""
+"""Summarise how a table was read, for the user to confirm in the preview, command or JSON."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Container, Iterator
@@ -130,7 +130,7 @@ class TableSummary:
 
 
 def passed_over(page: ImportPage) -> tuple[str, ...]:
-    """Return the headings, without spaces, of unstored columns: signatures, totals, rates."""
+    """Return the headings of the columns that are never stored: signatures, totals, rates."""
     return tuple("".join(column.heading.split()) for column in page.passed_over)
 
 
@@ -159,7 +159,7 @@ class _WordColumn:
 
 
 class PageSummariser:
-    """Builds a TableSummary from a page's records as they stream past.
+    """Builds a TableSummary from a table's parsed records as they stream past.
 
     `table` is None for the whole-sheet layouts that have no columns.
     """
@@ -285,7 +285,9 @@ class PageSummariser:
         """Yield a status column's commonest words, each with keys that record its confirmation."""
         if (found := self._words.get(column.name)) is None:
             return
-        first_crossed = next((one for one in self._words.values() if one.is_crossed), None)
+        first_crossed = next(
+            (word_column for word_column in self._words.values() if word_column.is_crossed), None
+        )
         if found.is_crossed and found is not first_crossed:
             return  # the words of a matrix are listed once
         is_choice = self._register.column(found.field).kind in _WORD_KINDS

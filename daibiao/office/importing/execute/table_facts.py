@@ -1,4 +1,4 @@
-"""The facts that decide a register's figures, where a table has no column for them."""
+"""Let the user choose, for a whole table, values that affect statistics and have no column."""
 
 import datetime as dt
 from collections import defaultdict

@@ -213,7 +213,9 @@ def _table_name(place: TableRegion, workbook: WorkbookContext) -> str:
     if not (shares_sheet and registers_named_by(title)):  # their tab may name any of the tables
         title = f"{title} {place.tab or place.sheet.name}"
     if not registers_named_by(title) and len(place.tab) > 1:  # a tab is short: 建议, 代表之家
-        meant = [one.name for one in BY_CODE.values() if one.label.endswith(place.tab)]
+        meant = [
+            register.name for register in BY_CODE.values() if register.label.endswith(place.tab)
+        ]
         title = f"{title} {meant[0]}" if len(meant) == 1 else title
     if roll := ROLL_WITH_EVENT.match(title):
         return roll[1]  # 签到册：农机培训 is no register of trainings
@@ -294,7 +296,7 @@ def _summed_columns(body: TableBody, plan: TablePlan) -> set[int]:
 def _move_marks(
     sheet: Sheet, rows: list[list[Any]], origins: list[int], sources: dict[int, int]
 ) -> Sheet:
-    """Return a sheet of the new rows in which comments, colours and strike-through follow them."""
+    """Return a sheet of the reshaped rows, with their comments, colours and strike-through."""
     targets: dict[int, list[int]] = {}
     for at, origin in enumerate(origins):
         targets.setdefault(origin, []).append(at)

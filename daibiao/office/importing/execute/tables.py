@@ -1,4 +1,4 @@
-"""Execute one table's plan."""
+"""Parse one table into records, as its reading plan prescribes."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
@@ -32,7 +32,7 @@ FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[ImportPage]]] = {
 def execute(
     source: PreparedSheet, plan: TablePlan, shaped: ShapedTable | None = None
 ) -> list[ImportPage]:
-    """Read a table by its plan; return a page of records for each register it fills.
+    """Parse a table as planned; return its records, one ImportPage for each register it fills.
 
     `shaped` is the reshaped table, if the caller has it already. Raises PlanError.
     """
@@ -54,7 +54,7 @@ def execute(
 
 
 def unread_page(source: PreparedSheet, plan: TablePlan) -> ImportPage:
-    """Return an empty page, with the reason, for a skipped or unidentified table."""
+    """Return a result without records, with the reason, for a skipped or unidentified table."""
     page = ImportPage(source.sheet.name, None, plan.reason, nearest=tuple(plan.alternatives))
     if plan.status == "unknown" or plan.reason == UNWANTED:
         page.top = top_of(source.sheet, plan.title_row - 1)
@@ -63,7 +63,7 @@ def unread_page(source: PreparedSheet, plan: TablePlan) -> ImportPage:
 
 
 def read_shaped(builder: PageBuilder) -> list[ImportPage]:
-    """Parse a reshaped table into pages of records, with its own row numbers, not the sheet's."""
+    """Return a reshaped table's records by register, numbered by the reshaped rows."""
     pages = build_pages(builder)
     for page in pages[:1]:
         page.unread = [*page.unread, *_discarded(builder.table)]
@@ -83,7 +83,7 @@ def _discarded(table: ShapedTable) -> Iterator[UnreadColumn]:
 
 
 def _readdress(page: ImportPage, table: ShapedTable, plan: TablePlan, sheet: Sheet) -> ImportPage:
-    """Map the page's row numbers and cell addresses back to the original sheet; return it."""
+    """Return the parsed table with its row numbers and cell addresses as in the original sheet."""
     if table.origins:
         page.source = [_before_steps(line, table) for line in page.lines]
         page.kinds = {table.origin(row): kind for row, kind in page.kinds.items()}

@@ -1,4 +1,4 @@
-"""Answers to the questions of an import: for every row that asks the same, or for one row."""
+"""Store a user's answers to an import's questions, for one row or for all that raise them."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
@@ -72,7 +72,7 @@ def questions_like(question: JobQuestion, among: Iterable[JobQuestion]) -> list[
 
     if not question.told.get("only_choices") or question.told["code"] in {*GuessKind}:
         return [question]
-    return [one for one in among if kind_of(one) == kind_of(question)]
+    return [other for other in among if kind_of(other) == kind_of(question)]
 
 
 @transaction.atomic
@@ -84,7 +84,7 @@ def answer_alike(*, job: ImportJob, question: str, reply: str, by: Author) -> in
     shown = JobQuestion.objects.filter(job=job, round__in=(FILE_ROUND, job.round))
     asked = shown.filter(mark=question).order_by("round").first()
     alike = questions_like(asked, shown.filter(round=asked.round, said="")) if asked else []
-    marks = dict.fromkeys([question, *(one.mark for one in alike)])
+    marks = dict.fromkeys([question, *(similar.mark for similar in alike)])
     return sum(answer_everywhere(job=job, question=mark, reply=reply, by=by) for mark in marks)
 
 
@@ -129,8 +129,8 @@ def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> 
 
     An empty `question` means all such records. Returns the number of replies stored.
     """
-    listed = (one for sheet in job.sheets.filter(round=job.round) for one in sheet.missing)
-    marks = [one["question"] for one in listed if question in ("", one["question"])]
+    listed = (missing for sheet in job.sheets.filter(round=job.round) for missing in sheet.missing)
+    marks = [missing["question"] for missing in listed if question in ("", missing["question"])]
     reply = VOID_RECORD if void else KEEP_RECORD
     return save_answers(job=job, answers=[(*all_rows_place(mark), reply) for mark in marks], by=by)
 

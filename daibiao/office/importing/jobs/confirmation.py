@@ -1,4 +1,4 @@
-"""Store the user's replies to a table's guesses, and accept the rest when the job is written.
+"""Store the user's replies to assumptions about a table; accept the others on writing.
 
 Both are kept among the job's answers, which the written batch remembers for later imports.
 """
@@ -53,6 +53,8 @@ def accept_preview(*, job: ImportJob, by: Author) -> None:
     accepted: dict[str, str] = {}
     for page in job.sheets.filter(round=job.round).exclude(register=""):
         accepted |= dict.fromkeys(page.summary.get("new_marks", ()), CONFIRMED)
-        accepted |= {one["question"]: one["answer"] for one in page.guesses if is_assumed(one)}
+        accepted |= {
+            guess["question"]: guess["answer"] for guess in page.guesses if is_assumed(guess)
+        }
     answers = [(*all_rows_place(key), reply) for key, reply in accepted.items()]
     save_answers(job=job, answers=answers, by=by, outdates_preview=False)

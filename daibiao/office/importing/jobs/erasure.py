@@ -1,4 +1,4 @@
-"""Delete the kept workbooks, uploads and previews that hold a person whose data is erased."""
+"""Delete the stored workbooks, uploads and previews that mention a person being erased."""
 
 import re
 import zlib

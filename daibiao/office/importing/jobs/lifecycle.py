@@ -38,7 +38,7 @@ class ImportUpload:
 
 
 class GivenChoices(NamedTuple):
-    """The plans and answers with which a job starts, in the form in which it stores them."""
+    """The reading plans and answers with which an import job starts, in their stored form."""
 
     plans: Sequence[Any] = ()
     answers: Sequence[Sequence[Any]] = ()
@@ -56,7 +56,7 @@ def start(
     by: Author,
     given: GivenChoices = NO_CHOICES,
 ) -> ImportJob:
-    """Store the files and queue their preview; the same ticket gives the same job.
+    """Store the uploads, queue their preview and return the job; a repeated `ticket` reuses it.
 
     A job that starts with answers needs no files. Raises NotAllowed, NotUploaded.
     """
@@ -155,7 +155,7 @@ def write(*, job: ImportJob, wrong: int = 0, by: Author) -> ImportJob:
 
 
 def stop(*, job: ImportJob, by: Author) -> ImportJob:
-    """Give the job up, or stop what runs; nothing is written. Raises NotAllowed."""
+    """Cancel an import job, or stop its running task; nothing is written. Raises NotAllowed."""
     by.must_write(job.township_id)
     resting = (JobState.WAITING, *IN_REVIEW)
     given_up = ImportJob.objects.filter(pk=job.pk, state__in=resting).update(

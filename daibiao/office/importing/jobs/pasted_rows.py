@@ -44,7 +44,7 @@ class PastedSheet:
         return self.rows[self.header + read_header(self.rows, self.header).height :]
 
     def find_columns(self) -> Mapping[str, int]:
-        """Return the index of the column that each field is read from."""
+        """Return, by field name, the index of the column that the field is read from."""
         headings = read_header(self.rows, self.header).headings
         return match_as(register_schema(self.register.code), headings, self.body).columns
 

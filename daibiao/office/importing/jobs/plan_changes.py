@@ -1,4 +1,4 @@
-"""Change how a job reads a sheet, and reopen a written workbook for that."""
+"""Change how an import job reads a sheet, or reopen an imported workbook to change that."""
 
 import secrets
 from collections.abc import Callable
@@ -43,7 +43,7 @@ CLOSED = "这次导入现在不能修改读法。已经写入的，请在“导�
 
 
 def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
-    """Return one sheet as the job's present plans read it. Raises NotNow, UnreadableFile."""
+    """Return one uploaded sheet, parsed as the job now reads it. Raises NotNow, UnreadableFile."""
     paths = {name: job_files.folder(job.folder) / stored for name, stored, _ in job.files}
     if not job.is_in_review or file not in paths:
         raise NotNow(CLOSED)
@@ -94,7 +94,7 @@ def change_plan(
         preview_file(job=job, file=plan.file, by=by)
     else:
         refresh_preview(job=job, by=by)
-    return next((at for at, one in enumerate(plan.tables) if one is editor.table), 0)
+    return next((at for at, table_plan in enumerate(plan.tables) if table_plan is editor.table), 0)
 
 
 def preview_file(*, job: ImportJob, file: str, by: Author) -> None:
@@ -108,7 +108,10 @@ def preview_file(*, job: ImportJob, file: str, by: Author) -> None:
 
 
 def check_corrected_upload(*, job: ImportJob, by: Author, staying_in: str = "") -> None:
-    """Queue a full preview after one file's correction, unless the user is `staying_in` it."""
+    """Queue a preview of the whole upload after one of its files was corrected.
+
+    Nothing is queued while the user is still `staying_in` that file.
+    """
     if not (job.is_in_review and job.is_stale):
         return
     correction = job_files.read_correction(job.folder)
@@ -117,7 +120,7 @@ def check_corrected_upload(*, job: ImportJob, by: Author, staying_in: str = "") 
 
 
 def current_round(job: ImportJob, file: str, sheet: str) -> int | None:
-    """Return the number of the preview with every change to a sheet; None while it is made."""
+    """Return the number of the preview that includes all changes to a sheet; None if pending."""
     if not job.is_stale:
         return job.round
     if job_files.read_correction(job.folder) == CorrectedFile(file, job.answered):
@@ -134,7 +137,7 @@ def _is_changed(job: ImportJob, file: str, sheet: str) -> bool:
     given = general_answers(job)
     pages = job.sheets.filter(round=job.round, file=file, sheet=sheet)
     guesses = (guess for page in pages for guess in page.guesses)
-    if any(given.get(one["question"], one["answer"]) != one["answer"] for one in guesses):
+    if any(given.get(guess["question"], guess["answer"]) != guess["answer"] for guess in guesses):
         return True
     answered = job.questions.exclude(said="").values("mark")
     return job.rows.filter(sheet__in=pages, alike__in=answered).exists()

@@ -1,1 +1,1 @@
-"""Knowledge of table layouts that detection and execution share."""
+"""Recognise and parse the ways in which clerks lay out tables; used by detection and execution."""

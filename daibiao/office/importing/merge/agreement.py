@@ -1,4 +1,4 @@
-"""Find the record that a row describes in part: a missing or coarser value agrees with any."""
+"""Find the stored record that a row describes in part: a blank or vaguer value matches any."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -63,7 +63,7 @@ def day_field_of(table: type[Model]) -> str:
 
 
 def value_as_known(row: Model, name: str) -> Any:
-    """Return a column's value; the row's own day is a MonthOnly if only its month is known."""
+    """Return a column's value; the row's main date is a MonthOnly if only its month is known."""
     values = vars(row)
     if values.get("month_only") and name == day_field_of(type(row)):
         return with_part_of_month(values[name], month_only=True)
@@ -71,7 +71,7 @@ def value_as_known(row: Model, name: str) -> Any:
 
 
 def agree(one: Any, other: Any) -> bool:
-    """Whether two values are compatible: equal, one blank, or one a vaguer form of a date."""
+    """Whether two values are compatible: equal, one of them blank, or a vaguer form of a date."""
     if one in BLANK or other in BLANK or one == other:
         return True
     return is_coarser(one, other) or is_coarser(other, one)
@@ -185,7 +185,7 @@ class AgreeingRecords:
     def _is_named_otherwise(self, draft: RowDraft, record: Model, identity: _Identity) -> bool:
         """Whether the row's title rewords the record's, and other cells confirm the match."""
         row, register = draft.row, identity.register
-        new, old = (title_core(vars(one)[register.title]) for one in (row, record))
+        new, old = (title_core(vars(side)[register.title]) for side in (row, record))
         lead, number = (self._value(row, name) for name in ("lead_id", "number"))
         has_same_lead = bool(lead) and lead == self._value(record, "lead_id")
         if has_same_lead and number and number == self._value(record, "number"):
@@ -264,7 +264,9 @@ class AgreeingRecords:
         if (table, sheet) not in self._titles:
             stored = table._default_manager.filter(**{register.township: self._context.township})
             records = [*map(Unsealer().unseal, stored.order_by("-pk")[:MAX_TITLES])]
-            new = (one.row for one in self._added[table][-MAX_TITLES:] if one.source[:2] != sheet)
+            new = (
+                added.row for added in self._added[table][-MAX_TITLES:] if added.source[:2] != sheet
+            )
             records += [row for row in new if id(row) not in self._context.forgotten]
             cores = (title_core(vars(record)[identity.wording]) for record in records)
             self._titles = {(table, sheet): (records, [*map(_sort_characters, cores)])}
@@ -344,7 +346,7 @@ def _may_be_one_day(register: Register, new: tuple[Model, date], old: tuple[Mode
     (row, day), (record, on) = new, old
     if register.slug in ("opinions", "disputes"):
         # Days that agree are the concern of `resolve/near_matters.py`.
-        is_named = all(vars(one).get("speaker") != "" for one in (row, record))
+        is_named = all(vars(side).get("speaker") != "" for side in (row, record))
         return bool(record.pk) and is_named and not agree(day, on)
     if is_same_day(day, on):
         return True
@@ -382,7 +384,7 @@ def _is_near(record: Model, row: Model, identity: _Identity, differing: list[str
         return True  # the stored value may itself have been a default
     if differing != [register.day] or register.slug not in _CARRIED_OVER:
         return False
-    days: list[date] = sorted(vars(one)[register.day] for one in (record, row))
+    days: list[date] = sorted(vars(side)[register.day] for side in (record, row))
     years = days[1].year - days[0].year
     if years == 0:
         return register.slug in NAMED_ONCE_A_YEAR

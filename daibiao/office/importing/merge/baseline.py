@@ -1,4 +1,4 @@
-"""The last imported values of a record, where it has been edited in the product since.
+"""Find the values that an import last wrote to a record that users have edited since.
 
 This is rebuilt from the audit log, so it also exists for what earlier releases imported.
 """
@@ -46,7 +46,7 @@ class Baseline:
 
     @cached_property
     def reworks(self) -> dict[int, list[Values]]:
-        """The rounds of renewed handling, by opinion id; exports show the last round."""
+        """The further rounds of handling of reopened opinions, by opinion id."""
         rounds = defaultdict(list)
         for row in Unsealer().dicts(Rework.objects.filter(opinion__township=self._township)):
             rounds[row["opinion_id"]].append(row)

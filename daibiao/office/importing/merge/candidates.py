@@ -1,4 +1,4 @@
-"""Find rows that resemble records missing from the file: in one identifying cell, or roughly."""
+"""Pair new rows with similar stored records that the file no longer lists, as corrections."""
 
 import re
 from collections import Counter, defaultdict
@@ -41,7 +41,10 @@ TITLE_FRAME = re.compile("^关于|的(?:建议|议案)$")  # shared by unrelated
 
 @dataclass(slots=True, eq=False)
 class RecordVersion:
-    """A record as last imported (`ref` is its primary key) or as a sheet has it (its draft)."""
+    """The identifying values (`key`) and other `details` of a record, for comparing it.
+
+    `ref` is the primary key of an imported record, or the draft of a sheet's row.
+    """
 
     key: Values
     details: Values
@@ -161,7 +164,7 @@ def is_next_of_series(old: RecordVersion, new: RecordVersion, series: set[int]) 
     return (far or differing == ["event_id"]) and hash(_without(old, differing[0])) in series
 
 
-def series_marks(version: RecordVersion) -> Iterator[int]:
+def series_hashes(version: RecordVersion) -> Iterator[int]:
     """Yield hashes of a record's key without its date or event, for `is_next_of_series`."""
     for name, value in version.key.items():
         if isinstance(value, date) or name == "event_id":

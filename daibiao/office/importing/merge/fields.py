@@ -1,4 +1,4 @@
-"""Merge a draft into the record that it matches, column by column."""
+"""Merge an imported row into the stored record that it matches, column by column."""
 
 import re
 from collections import Counter
@@ -66,7 +66,7 @@ class FieldMerger:
     merge: MergeState
 
     def overlay(self, draft: RowDraft, known: Model) -> None:
-        """Put the file's changes on `known`, unless a conflict is open.
+        """Apply the imported row's changes to the stored record `known`, unless a conflict is open.
 
         The old values go to `draft.before`, questions and notices to `draft.problems`.
         """
@@ -205,7 +205,7 @@ class FieldMerger:
         return ["post"]
 
     def _keep_other_remarks(self, draft: RowDraft, known: Model, stored: str | None) -> None:
-        """Add to the line's remark what other tables have put there."""
+        """Add to the imported row's remark what other tables wrote in the stored remark."""
         row = draft.row
         if not (stored and isinstance(row, Row) and row.remark):
             return

@@ -1,4 +1,4 @@
-"""Take a later reply to an answered suggestion as a further round, which keeps the first."""
+"""Store a later reply to an answered suggestion as a new round of handling, keeping the first."""
 
 import re
 from collections import defaultdict
@@ -52,7 +52,9 @@ class FurtherReplies:
 
     def _split(self, draft: RowDraft, row: Any, paper: Any) -> None:
         rounds, day = self._rounds[self.context.uid(paper)], known_day(row.replied_on)
-        replies = [one.replied_on for one in (paper, *rounds) if one.replied_on]
+        replies = [
+            reply_round.replied_on for reply_round in (paper, *rounds) if reply_round.replied_on
+        ]
         if is_coarser(paper.replied_on, day) and not rounds and not self._says_again():
             return
         if day is None or day <= paper.replied_on or day in replies[:-1]:
@@ -74,7 +76,12 @@ class FurtherReplies:
                 draft.dependents = (RowDraft(rounds[-1], (), draft.source),)
             _fill_round(draft, row, paper, rounds[-1])
         else:
-            _fill_round(draft, row, paper, [one for one in rounds if one.replied_on][-1])
+            _fill_round(
+                draft,
+                row,
+                paper,
+                [reply_round for reply_round in rounds if reply_round.replied_on][-1],
+            )
         _leave_out(draft, DAYS)
 
     def _says_again(self) -> bool:
@@ -140,7 +147,7 @@ def _fill_round(draft: RowDraft, row: Any, paper: Any, latest: Round) -> None:
 
 
 def _change(draft: RowDraft, part: Any, values: dict[str, Any], label: str) -> None:
-    """Put the values on a round or a letter, and list them among the draft's changes."""
+    """Set the values on a round of handling or a reply letter, and list them as changes."""
     before = {
         name: getattr(part, name) for name, new in values.items() if getattr(part, name) != new
     }

@@ -1,4 +1,4 @@
-"""Close an imported suggestion that its rating closes, as it is closed when it is typed."""
+"""Close an imported suggestion when its satisfaction rating implies that, as the form does."""
 
 from typing import Any
 
@@ -20,8 +20,8 @@ def follow_rating(draft: RowDraft) -> None:
     if not draft.leaves_closing_open:
         return
     former = values_of(paper)
-    rounds = (one.target for one in draft.dependents)
-    further = next((one for one in rounds if isinstance(one, Round)), None)
+    rounds = (dependent.target for dependent in draft.dependents)
+    further = next((reply_round for reply_round in rounds if isinstance(reply_round, Round)), None)
     if further is None:
         apply_rules(paper, [CLOSING], CLOSING.sources if draft.known is None else draft.before)
     elif further.replied_on and not paper.concluded_on and paper.is_closed_by_rating(further):

@@ -1,4 +1,4 @@
-"""Compare and join the drafts that two lines of one import give for the same record."""
+"""Compare and merge what two rows of one import say about the same record."""
 
 from collections import Counter
 from collections.abc import Collection, Sequence
@@ -98,9 +98,9 @@ def describe_difference(first: RowDraft, later: RowDraft, name: str) -> str:
     if name in _PRIVATE:
         return f"{label}不同"
     if name in _lists(later):
-        values = ["、".join(map(str, _lists(one).get(name) or "空")) for one in (first, later)]
+        values = ["、".join(map(str, _lists(side).get(name) or "空")) for side in (first, later)]
     else:
-        values = [describe_field(one.row, field) for one in (first, later)]
+        values = [describe_field(side.row, field) for side in (first, later)]
     return f"{label}不同（“{values[0][:MAX_SHOWN]}”和“{values[1][:MAX_SHOWN]}”）"
 
 

@@ -1,4 +1,4 @@
-"""Find the records that an earlier version or reading of a sheet gave and this one does not."""
+"""Find the records that an earlier import of a sheet wrote and the new one no longer lists."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Find the records whose day may be that of a row: a second table often gives it less exactly."""
+"""Find the records dated near a row's date, since tables often give dates inexactly."""
 
 from collections import defaultdict
 from datetime import date, timedelta
@@ -11,7 +11,7 @@ _WHOLE_YEAR = 0
 
 
 class NearbyDays[Record]:
-    """Records by their day, which may be only a month or a year."""
+    """An index of records by their date, which may be only a month or a year."""
 
     def __init__(self) -> None:
         self._by_month: dict[tuple[int, int], list[tuple[date, Record]]] = defaultdict(list)
@@ -38,7 +38,7 @@ class NearbyDays[Record]:
 
 
 def is_same_day(one: date | None, other: date | None) -> bool:
-    """Whether both are exact days, and equal."""
+    """Whether both dates are exact to the day, and equal."""
     if one is None:
         return False
     return one == other and not any(is_year_only(d) or is_month_only(d) for d in (one, other))

@@ -1,4 +1,4 @@
-"""Keep a table's own numbering from passing unseen for the numbers of stored suggestions."""
+"""Warn when an imported suggestion has the serial number of another stored suggestion."""
 
 from collections import defaultdict
 from collections.abc import Iterable

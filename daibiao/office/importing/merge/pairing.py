@@ -35,7 +35,7 @@ from daibiao.office.importing.merge.candidates import (
     likeness,
     loose_pairs,
     record_version,
-    series_marks,
+    series_hashes,
     shares_subject,
 )
 from daibiao.office.importing.merge.similarity import (
@@ -68,7 +68,10 @@ class ImportedSheet(NamedTuple):
 
 @dataclass
 class DraftPairings:
-    """Drafts with the ids of the records they correct, and each sheet's earlier versions."""
+    """Imported rows paired with the ids of the records that they surely or possibly correct.
+
+    `lineage` has the earlier versions of each sheet.
+    """
 
     certain: list[tuple[RowDraft, int]] = field(default_factory=list)
     unsure: list[tuple[RowDraft, int]] = field(default_factory=list)
@@ -76,7 +79,7 @@ class DraftPairings:
 
 
 def correction_key(row: Model, source: LineAddress) -> tuple[Any, ...]:
-    """Identify a proposed row across the two passes over one upload."""
+    """Return a key for a proposed row that is the same in both passes over one upload."""
     return (type(row), source, *content_key(type(row), vars(row)).values())
 
 
@@ -262,7 +265,7 @@ class _SheetMatch:
     def gave_before(self, keys: Iterable[int]) -> bool:
         """Whether an earlier import of this file and sheet name gave one of these records."""
         origins = self.imported.origins.items()
-        return any(one[1:] == self.name and not own.isdisjoint(keys) for one, own in origins)
+        return any(origin[1:] == self.name and not own.isdisjoint(keys) for origin, own in origins)
 
     def _unpaired(self) -> list[RecordVersion]:
         paired = set(self.certain.values())
@@ -293,7 +296,7 @@ class _SheetMatch:
             if imported.register.slug in ONE_OFF
             else imported.versions(filter(None, self.matched))
         )
-        series = {mark for version in unchanged for mark in series_marks(version)}
+        series = {mark for version in unchanged for mark in series_hashes(version)}
         close = close_pairs(imported.table, missing, self._unpaired())
         close = [pair for pair in close if not is_next_of_series(pair.old, pair.new, series)]
         for origin, members in origins.items():

@@ -1,4 +1,4 @@
-"""The questions that a merge asks, and how records and values are named in them."""
+"""Word the questions asked when an imported row conflicts with a stored record."""
 
 import hashlib
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""What one import knows about the imports before it."""
+"""Tell which earlier imports of a sheet added, changed or matched a stored record."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field

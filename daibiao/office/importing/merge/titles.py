@@ -1,4 +1,4 @@
-"""Recognise a record's title as another table words it."""
+"""Decide whether two differently worded titles name the same record."""
 
 import re
 from collections import Counter
@@ -65,7 +65,7 @@ def share_characters(one: str, other: str) -> bool:
 
 
 def is_renumbered(one: str, other: str) -> bool:
-    """三组 and 5组 are two places; a text without a number may be of either."""
+    """Whether both texts contain numbers, years aside, and those numbers differ."""
     first, second = (
         [to_number(word) or word for word in NUMERALS.findall(_YEAR.sub("", text))]
         for text in (one, other)

@@ -1,4 +1,4 @@
-"""Keep a training's undivided head count from being added to one of its own parts."""
+"""Reconcile a training's total attendance with its separate counts of deputies and residents."""
 
 from dataclasses import replace
 

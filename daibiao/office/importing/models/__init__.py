@@ -31,12 +31,12 @@ __all__ = [
 
 
 class ImportBatch(SealingModel):
-    """One confirmed import; undone as a whole.
+    """One confirmed import, which is undone as a whole.
 
-    `answers` keeps what was decided about its doubtful lines, so that the same line is not asked
-    about again; `told` the files and how many rows of which register. `last_entry` is the newest
-    entry of the audit log when the import ended. `going_since` marks a batch that an earlier
-    release began to write in pieces and did not finish; the upgrade clears it.
+    `answers` keeps the replies about its doubtful rows, so that they are not asked again. `told`
+    lists the files and the row counts by register. `last_entry` is the newest entry of the audit
+    log when the import ended. `going_since` is set on a batch that an earlier release began to
+    write in parts and did not finish; the upgrade clears it.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -64,7 +64,7 @@ class Did(TextChoices):
 
 
 class ImportedRow(SealingModel):
-    """One row of one table that a line of a workbook added, changed or matched.
+    """A note that a spreadsheet row added, changed or matched one database row.
 
     `before` holds the old values of what the import changed, so that it can be undone; of an
     added row it names the start that no cell gave, which is the day of its table. `restored`

@@ -58,20 +58,24 @@ FILE_ROUND = 0  # the preview of one corrected file; those of the whole upload c
 
 
 def _notable(figures: list[dict[str, str]]) -> list[dict[str, str]]:
-    """Return the first figure, then those not zero before or after; changes and results first."""
-    rest = [one for one in figures[1:] if {one["value"], one["was"], one["before"]} != {"0"}]
+    """Return the first statistic, then those not zero before or after; changed ones first."""
+    rest = [
+        figure
+        for figure in figures[1:]
+        if {figure["value"], figure["was"], figure["before"]} != {"0"}
+    ]
     rest.sort(
-        key=lambda one: (
-            one["value"] == one["was"],
-            one["value"] == one["before"],
-            not one["code"].endswith(RESULT_FIGURE_SUFFIXES),
+        key=lambda figure: (
+            figure["value"] == figure["was"],
+            figure["value"] == figure["before"],
+            not figure["code"].endswith(RESULT_FIGURE_SUFFIXES),
         )
     )
     return [*figures[:1], *rest]
 
 
 class ImportJob(SealingModel):
-    """An upload on its way to being written.
+    """An upload with the state of its import, from the preview to the writing.
 
     `files` are [name, stored name, size] and `answers` [file, sheet, row, cell, reply]. `round` is
     the newest preview of the whole upload. `answered` counts the answers and corrections given,
@@ -133,7 +137,7 @@ class ImportJob(SealingModel):
 
 
 class JobSheet(SealingModel):
-    """One register of one sheet in a preview; `register` is its code, or empty if unknown.
+    """The preview of what one sheet gives one register; `register` is "" if unknown.
 
     `columns` are [field, heading, is numeric] in the order of a row's cells, and `unread` [heading,
     cell count] for the others. `nearest` holds candidate registers for an unknown sheet. `cuts` are
@@ -192,12 +196,12 @@ class JobSheet(SealingModel):
 
     @property
     def records(self) -> int:
-        """How many of the sheet's rows hold records."""
+        """The number of the sheet's rows that hold records."""
         return sum(count for state, count in self.counts.items() if state != "ignored")
 
     @property
     def known(self) -> int:
-        """How many of its rows are about records that are already there."""
+        """The number of the sheet's rows that match stored records."""
         return int(self.counts.get("same", 0) + self.counts.get("changed", 0))
 
     @property
@@ -207,16 +211,16 @@ class JobSheet(SealingModel):
 
     @property
     def shown_figures(self) -> list[dict[str, str]]:
-        """The register's yearly figures to show in the preview: the first, and those not zero."""
+        """The yearly statistics to show in the preview: the register's first, and those not 0."""
         return _notable(self.figures)
 
     @property
     def main_figures(self) -> list[dict[str, str]]:
-        """The register's key yearly figures, zeros included, then its other non-zero figures."""
-        main = [one for one in self.figures if one["code"].endswith(MAIN_FIGURE_SUFFIXES)]
+        """The register's key yearly statistics, zeros included, then its other non-zero ones."""
+        main = [figure for figure in self.figures if figure["code"].endswith(MAIN_FIGURE_SUFFIXES)]
         shown = self.shown_figures
         listed = (shown[0], *main, *shown) if shown else ()
-        return list({one["code"]: one for one in listed}.values())
+        return list({figure["code"]: figure for figure in listed}.values())
 
     @property
     def open_guesses(self) -> list[dict[str, Any]]:
@@ -267,10 +271,11 @@ class JobRow(SealingModel):
 
 
 class JobQuestion(SealingModel):
-    """One question for all rows that raise it; `file`, `sheet` and `line` locate the first.
+    """One question of an import preview, stored once for all the rows that raise it.
 
-    `told` is the serialised problem, with the suggestion of all rows. `backed` counts the rows
-    whose suggestion has evidence. `said` is the answer given since the preview.
+    `file`, `sheet` and `line` locate the first row. `told` is the serialised problem, with the
+    suggestion of all rows. `backed` counts the rows whose suggestion has evidence. `said` is the
+    answer given since the preview.
     """
 
     job = models.ForeignKey(ImportJob, on_delete=models.CASCADE, related_name="questions")

@@ -1,4 +1,4 @@
-"""Imported workbooks with their plans, and the plans kept for later imports."""
+"""Models of imported workbooks, and of the reading plans saved for later imports."""
 
 from django.db import models
 
@@ -8,7 +8,7 @@ from daibiao.core.registers.sealing_model import SealingModel
 
 
 class ImportSource(SealingModel):
-    """A workbook as a batch read it; its bytes are in `BookBytes`.
+    """An imported workbook and how it was read; its bytes are in `BookBytes`.
 
     By sheet, `registers` are the codes it fed and `ancestors` the [batch, file, sheet] of its
     earlier versions. `replaced_by` is the batch that imported a later version.

@@ -1,1 +1,1 @@
-"""A reading of a sheet as data: what detection proposes, a user edits and execution follows."""
+"""Reading plans: data, detected or edited by a user, that says how to parse a sheet."""

@@ -1,4 +1,4 @@
-"""Validate plans and convert them to and from JSON."""
+"""Validate the plans for reading sheets, and convert them to and from JSON."""
 
 import json
 from collections.abc import Iterable
@@ -39,7 +39,10 @@ def dump_plans(plans: Iterable[SheetPlan]) -> list[dict[str, Any]]:
 
 
 def load_plans(stored: Iterable[dict[str, Any]]) -> list[SheetPlan]:
-    """Parse what `dump_plans` made. A plan sealed with a missing key is empty and left out."""
+    """Return the reading plans that `dump_plans` stored.
+
+    A plan whose encryption key is missing is left out.
+    """
     sheets = [plan for plan in stored if plan]
     plans = _adapter().validate_python({"version": 1, "sheets": sheets}).sheets if sheets else []
     for raw, plan in zip(sheets, plans, strict=True):

@@ -1,4 +1,4 @@
-"""What the reading of a table assumes without a cell that says so, and how that was settled."""
+"""The assumptions made in reading a table, and the user's answers to them."""
 
 import hashlib
 from dataclasses import dataclass, field
@@ -102,7 +102,7 @@ class TableGuess:
 
     @property
     def is_notice(self) -> bool:
-        """Whether there is nothing to choose: it is only acknowledged."""
+        """Whether the user has nothing to choose, and only acknowledges the message."""
         return len(self.choices) == 1
 
     @property

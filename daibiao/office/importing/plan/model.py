@@ -1,4 +1,4 @@
-"""The plan of a sheet. Rows and columns count from 1, as in a spreadsheet."""
+"""The data that says how to read a sheet. Rows and columns count from 1, as in a spreadsheet."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -34,7 +34,7 @@ Operator = Literal[
 
 
 class PlanError(Refused):
-    """A plan is malformed or does not fit its sheet."""
+    """A plan for reading a sheet is malformed or does not fit that sheet."""
 
 
 class _Strict:
@@ -52,12 +52,14 @@ class ReshapingStep(_Strict):
 
 @dataclass
 class ColumnPlan(_Strict):
-    """The use of a column. `words` maps a cell's text to the text that is read in its place.
+    """How one column of a table is read.
 
-    `block` counts from 0 where the columns repeat; each block has its own column for a field.
-    `origin` says who chose the use: the `heading` states it, the `user` chose it, or it is guessed
-    from the `content` or from a `similar` heading. A guess is asked about unless `confirmed`.
-    `unit` is that of the bare numbers in a column of amounts, whatever its heading says.
+    `use` is its field, or another use such as the remark. `words` maps a cell's text to the text
+    that is read in its place. `block` counts from 0 where the columns repeat; each block has its
+    own column for a field. `origin` says who chose the use: the `heading` states it, the `user`
+    chose it, or it is guessed from the `content` or from a `similar` heading. A guess is asked
+    about unless `confirmed`. `unit` is that of the bare numbers in a column of amounts, whatever
+    its heading says.
     """
 
     name: str
@@ -79,7 +81,7 @@ class ColumnPlan(_Strict):
 
 @dataclass
 class SentenceSplit(_Strict):
-    """A column of sentences, and the new columns that take their clauses."""
+    """A column of sentences, and the new columns (`parts`) into which their clauses are split."""
 
     column: str
     parts: list[str]
@@ -116,7 +118,7 @@ class Fingerprint(_Strict):
 
 @dataclass
 class Override(_Strict):
-    """A text that, in the listed rows, replaces the value set for a field in all rows."""
+    """A value for `field` in the listed rows, overriding the fixed value set for all rows."""
 
     field: str
     text: str
@@ -125,7 +127,7 @@ class Override(_Strict):
 
 @dataclass
 class RegisterChoices(_Strict):
-    """The parts of a table's plan that hold for one register only."""
+    """The settings for reading a table that apply only while it is read as one register."""
 
     columns: list[ColumnPlan] = field(default_factory=list)
     constants: dict[str, str] = field(default_factory=dict)

@@ -1,4 +1,4 @@
-"""The names in plans of earlier releases: presets that were renamed, and what was removed."""
+"""Translate the names of reshapings and rules in reading plans saved by earlier releases."""
 
 from collections.abc import Iterable
 

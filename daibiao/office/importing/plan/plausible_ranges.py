@@ -1,4 +1,4 @@
-"""How large an amount or a head count can be in a township."""
+"""The believable ranges of amounts and head counts in a township, for spotting wrong ones."""
 
 from functools import cache
 from typing import NamedTuple

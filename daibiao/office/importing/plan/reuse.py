@@ -1,4 +1,4 @@
-"""Find a saved plan's tables and edits in another version of the sheet."""
+"""Reuse a saved reading plan on another version of its sheet, whose rows may have moved."""
 
 import re
 import zlib
@@ -25,7 +25,7 @@ _NUMBERS = re.compile(r"[\d〇一二三四五六七八九十\W_]+")
 
 
 class PlanFit(IntEnum):
-    """How closely a sheet resembles the one that a plan was made for."""
+    """How closely a sheet resembles the one that a saved reading plan was made for."""
 
     HEADER = 1
     TITLE = 2
@@ -35,7 +35,7 @@ class PlanFit(IntEnum):
 
 @dataclass(frozen=True)
 class ReusedPlan:
-    """An earlier plan's copy, fitted to this sheet; `given` if passed in, not remembered."""
+    """A copy of an earlier reading plan, fitted to this sheet; `given` if the caller passed it."""
 
     plan: SheetPlan
     fit: PlanFit
@@ -44,7 +44,7 @@ class ReusedPlan:
 
 @dataclass(frozen=True)
 class PlanLibrary:
-    """The plans given to one import, and those remembered from earlier ones (newest first)."""
+    """The reading plans passed to one import, and those saved by earlier ones (newest first)."""
 
     given: Sequence[SheetPlan] = ()
     saved: Sequence[SheetPlan] = ()

@@ -1,4 +1,4 @@
-"""The fields for which a guess is not good enough."""
+"""List the fields that affect statistics, status or secrecy, where guesses need confirming."""
 
 from functools import cache
 

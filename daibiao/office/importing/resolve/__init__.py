@@ -1,1 +1,1 @@
-"""Resolve each line: look up its names, raise questions, apply answers and build draft rows."""
+"""Turn parsed rows into proposed database rows: look up names, ask questions, apply answers."""

@@ -1,4 +1,4 @@
-"""Hold a line whose unread words speak against what its values say.
+"""Question a row whose remarks contradict its parsed values.
 
 A line may say three things: that a matter is done, that an event or a payment took place, and how
 many deputies came. `CONTRARY_WORDS` has the words against each. They are looked for in what no

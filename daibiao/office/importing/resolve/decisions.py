@@ -1,4 +1,4 @@
-"""Parse a user's decision about a doubtful line, and apply it to the line."""
+"""Parse a user's reply about a doubtful row, and apply it to the row's values."""
 
 import hashlib
 import re
@@ -23,7 +23,7 @@ from daibiao.office.importing.merge.questions import (
 from daibiao.office.importing.plan.guesses import GuessKind, SettledBy, TableGuess, guess_key
 from daibiao.office.importing.resolve.gate import EMPTY_EFFECTS
 from daibiao.office.importing.resolve.question_keys import ABOUT_TOTAL, question_of
-from daibiao.office.importing.resolve.word_meanings import mark_of_word
+from daibiao.office.importing.resolve.word_meanings import word_answer_key
 from daibiao.office.parsing import cells
 from daibiao.office.parsing.context_guesses import CONTENT_COLUMNS
 from daibiao.office.parsing.formatting import FLAGS, format_suggestion, labels_of
@@ -207,7 +207,7 @@ class RowDecisions:
         }
 
     def skips(self, line: ImportLine, source: LineAddress) -> bool:
-        """Whether a user chose not to import this line."""
+        """Whether a user chose not to import this row."""
         if self.is_empty:
             return False
         answer = self._rows.get((source.file, source.sheet, source.line), {}).get(WHOLE_ROW, "")
@@ -216,7 +216,7 @@ class RowDecisions:
         )
         if not answer and not self._has_remembered_edits:
             return False
-        mark = f"{mark_of(line)}:{ROW_MARK}:"
+        mark = f"{row_answer_key(line)}:{ROW_MARK}:"
         answer = answer or self.remembered.get(mark, "")
         if answer not in SKIP_WORDS:
             return False
@@ -232,7 +232,7 @@ class RowDecisions:
         if not given and not general and not self._has_remembered_edits:
             return {}
         asked = {p.field for p in line.problems if p.kind is ProblemSeverity.DOUBTFUL}
-        mark, edits = mark_of(line), {}
+        mark, edits = row_answer_key(line), {}
         for name in {*line.columns, *line.values, *general}.difference(asked):
             key = f"{mark}:{EDIT_MARK}:{name}"
             answer = given.get(line.cell(name), "") if name in line.columns else ""
@@ -250,9 +250,9 @@ class RowDecisions:
         """Return the decision on one question, or WAIT if there is none."""
         place = (source.file, source.sheet, source.line, problem.cell)
         answer = self.answers.get(place, "").strip() or self.for_all(line, problem)
-        mark = f"{mark_of(line)}:{problem.code}:{problem.field}"
-        word_mark = mark_of_word(line.register, problem)
-        cell_mark = mark_of_cell(line, problem)
+        mark = f"{row_answer_key(line)}:{problem.code}:{problem.field}"
+        word_mark = word_answer_key(line.register, problem)
+        cell_mark = cell_answer_key(line, problem)
         answer = answer or self.remembered.get(mark) or self.remembered.get(cell_mark, "")
         is_recalled = not answer and word_mark in self.remembered
         answer = self.remembered[word_mark] if is_recalled else answer
@@ -285,15 +285,15 @@ def _exceeds_total(line: ImportLine, problem: LineProblem, decision: RowDecision
     return problem.code in ABOUT_TOTAL and are_numbers and deputies > total
 
 
-def mark_of(line: ImportLine) -> str:
-    """Return a hash of the line's values and questions."""
+def row_answer_key(line: ImportLine) -> str:
+    """Return a hash of a row's values and questions, under which replies are remembered."""
     values = sorted((name, str(value)) for name, value in line.values.items())
     codes = sorted((p.code, p.field, p.message) for p in line.problems)
     text = repr((line.register, values, codes))
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
 
 
-def mark_of_cell(line: ImportLine, problem: LineProblem) -> str:
+def cell_answer_key(line: ImportLine, problem: LineProblem) -> str:
     """Return a key for a reply about a cell that survives edits to other cells; "" if none."""
     register = BY_CODE[line.register]
     names = sorted(

@@ -1,4 +1,4 @@
-"""What a table does to the records: the values that it replaces or fills in."""
+"""Summarise the stored values that importing a table would replace or fill in."""
 
 from collections.abc import Iterator, Sequence
 from copy import copy
@@ -103,7 +103,7 @@ def list_changes(drafts: Sequence[RowDraft]) -> Iterator[ValueChange]:
 
 
 def _only_makes_way(draft: RowDraft) -> bool:
-    """Return whether the draft only ends a membership for a move listed in `other_changes`."""
+    """Whether the draft only ends a group membership because the deputy moves to another."""
     return isinstance(draft.row, GroupRole) and bool(draft.other_changes)
 
 

@@ -1,4 +1,4 @@
-"""The gate for a line's values: a guess that moves a figure, a state or secrecy is asked."""
+"""Ask the user about guessed values that affect a statistic, a status or confidentiality."""
 
 from collections.abc import Mapping
 from decimal import Decimal

@@ -1,4 +1,4 @@
-"""Headcounts from other registers, as evidence for a number given only roughly."""
+"""Look up an event's headcount in other registers, to suggest a number for a rough count."""
 
 import datetime as dt
 from collections import Counter, defaultdict
@@ -38,7 +38,7 @@ class EventHeadcount:
 
 
 class HeadcountIndex:
-    """The headcounts of one import, collected before any line is examined."""
+    """An index by day of the events' headcounts in one import, built before rows are checked."""
 
     def __init__(self) -> None:
         self._by_day: dict[dt.date, list[EventHeadcount]] = defaultdict(list)

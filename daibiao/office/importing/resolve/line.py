@@ -1,6 +1,6 @@
-"""Resolve one line: look up its names, apply decisions, and build its drafts if it is valid.
+"""Check one parsed row: look up its names, apply the user's replies, and build its records.
 
-A doubt about one value holds that value, not its line: where the record is certain it is written
+A doubt about one value withholds that value, not its row: where the record is certain it is written
 with the field unknown, and the question stays open until an answer fills it in.
 """
 
@@ -137,7 +137,7 @@ def _keep_words_of_state(line: ImportLine, problem: LineProblem) -> None:
 
 
 def move_to_remark(line: ImportLine, problem: LineProblem) -> LineProblem:
-    """Move the cell's text to the line's remark and return the problem as repaired."""
+    """Move a problem cell's text to the row's remark and return the problem as repaired."""
     heading = BY_CODE[line.register].column(problem.field).heading
     text = problem.text or problem.written
     line.unmapped_cells += (f"{heading}：{text}",)
@@ -181,9 +181,9 @@ class LineExaminer:
     def examine(
         self, line: ImportLine, source: LineAddress, waits_for: Sequence[LineProblem] = ()
     ) -> ExaminedLine:
-        """Return the line's questions and drafts.
+        """Return a parsed row with its questions and the database rows that it proposes.
 
-        A line that `waits_for` questions about its table gets no drafts, but all its own questions.
+        A row that `waits_for` answers about its table proposes none, but has all its own questions.
         """
         if self.held and (questions := self.held.get(source)):
             asked = [(replace(problem, cell=line.cell("")), False) for problem in questions]
@@ -250,7 +250,7 @@ class LineExaminer:
 
     @contextmanager
     def _deriving_values(self, line: ImportLine, asked: Collection[str]) -> Iterator[None]:
-        """Afterwards fill in what a date set from a reply implies: an opened home is built."""
+        """After the block sets dates from replies, fill in the defaults that those dates imply."""
         fields = map(schemas_by_code()[line.register].field, asked)
         if not any(field and field.kind is Kind.DATE for field in fields):
             yield
@@ -281,7 +281,7 @@ class LineExaminer:
         date_final_state(replace(line, problems=[]), self.context.year)  # nothing is open now
 
     def _look_up(self, line: ImportLine, source: LineAddress) -> ResolvedLine:
-        """Return the resolved line, adding the questions that the lookup raises."""
+        """Return the row with its names looked up, adding the questions that this raises."""
         resolved, asked = resolve(self.context, line, source)
         if line.facts.get("carried_over"):
             # a project taken over from last year was collected then: its day is neither missing
@@ -368,7 +368,7 @@ def _compares_days(line: ImportLine, problem: LineProblem) -> bool:
 def _blocking_state(
     line: ImportLine, decided: list[tuple[LineProblem, RowDecision]]
 ) -> RowState | None:
-    """Return the state that prevents writing the line, or None."""
+    """Return the state, such as doubtful, that prevents writing the row, or None."""
     if any(problem.kind is ProblemSeverity.WRONG for problem in line.problems):
         return RowState.WRONG
     doubts = [(p, d.way) for p, d in decided if p.kind is ProblemSeverity.DOUBTFUL]

@@ -1,4 +1,4 @@
-"""The working state while one line's names are looked up."""
+"""The intermediate results of looking up the names in one parsed row."""
 
 from dataclasses import dataclass, field
 from typing import Any

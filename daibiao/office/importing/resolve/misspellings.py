@@ -1,4 +1,4 @@
-"""Tell a slip of the pen from another name that happens to differ in one character."""
+"""Tell a misspelt name from another person's name that differs in one character."""
 
 from daibiao.lib.pinyin import readings
 from daibiao.text.proofreading.language.confusables import (

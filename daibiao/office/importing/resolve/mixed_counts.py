@@ -28,7 +28,7 @@ _RECEPTION_COUNTS = {
 
 
 def read_reception_counts(line: ImportLine) -> None:
-    """Fill a reception's counts that have no column from its remark: 接待群众6人."""
+    """Fill those of a reception's counts that have no column from the text of its remark."""
     if BY_CODE[line.register].slug != "receptions":
         return
     clauses = [clause for _, text in notes_of(line) for clause in _CLAUSE_END.split(text)]
@@ -54,11 +54,17 @@ def sort_out_deputies(line: ImportLine) -> None:
         return
     if not isinstance(total, int) or line.standing is not LineStanding.CONFIRMED:
         return
-    doubts = (one for one in line.problems if one.field == name and one.code != "counted_names")
+    doubts = (
+        problem
+        for problem in line.problems
+        if problem.field == name and problem.code != "counted_names"
+    )
     if SORTED_OUT in line.facts or any(doubts):
         return
     remark = as_text(line.values.get("remark") or line.values.get("event__remark"))
-    is_counted = any(one.field == name for one in line.problems)  # from the names in its cell
+    is_counted = any(
+        problem.field == name for problem in line.problems
+    )  # from the names in its cell
     participants = line.facts.get(PARTICIPANTS, "")
     deputies = None if is_counted else _stated_deputies(total, participants, remark)
     if deputies is None:

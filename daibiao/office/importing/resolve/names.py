@@ -1,4 +1,4 @@
-"""Looks up the persons, villages, homes and units of a line, and asks about unclear ones."""
+"""Look up the persons, villages, homes and offices that a row names; ask about unclear ones."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -247,7 +247,7 @@ def _create_placeholder_home(lookup: LookupResult, name: str, text: str) -> Home
 
 
 def _resolve_home_from_text(lookup: LookupResult, column: Column) -> None:
-    """Find the home that the purpose of a payment names: 永胜村代表之家买书柜."""
+    """Find the deputies' home that is named in the stated purpose of a payment."""
     name = column.field
     match = _A_HOME_BEGINS.match(as_text(lookup.line.values.get(column.import_hints.home_named_in)))
     if match is None or lookup.values.get(name) is not None or name in lookup.line.columns:

@@ -1,4 +1,4 @@
-"""Find the known events that a new one may well be, by day, words, place and holder."""
+"""Find the stored events that a new event may duplicate, by date, title, place and organiser."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -27,7 +27,7 @@ _TOPICAL = (EventKind.TRAINING, EventKind.INSPECTION)
 
 
 class NearEvents:
-    """The stored events of a township, by kind and day."""
+    """An index of a township's stored events by kind and date, for finding duplicates."""
 
     def __init__(self, context: ImportContext) -> None:
         self._context = context
@@ -60,13 +60,13 @@ class NearEvents:
         """Whether day and place agree, and one title only adds words to the other."""
         if event.kind != stored.kind or event.kind not in _TOPICAL:
             return False
-        days = [value_as_known(one, "held_on") for one in (event, stored)]
+        days = [value_as_known(side, "held_on") for side in (event, stored)]
         if not (all(map(known_day, days)) and agree(*days)) or self._are_far_apart(event, stored):
             return False
         places = _place_of(event), _place_of(stored)
         if all(places) and not is_same_day(*days) and not share_characters(*places):
             return False
-        short, long = sorted((gist(one.title) for one in (event, stored)), key=len)
+        short, long = sorted((gist(side.title) for side in (event, stored)), key=len)
         is_renamed = NUMERALS.findall(short) != NUMERALS.findall(long)
         return len(short) >= MIN_TOPIC_LENGTH and is_abbreviation(short, long) and not is_renamed
 
@@ -131,7 +131,7 @@ def _may_be_one_meeting(event: Event, day: date, stored: Event, on: date) -> boo
     number = session_number(event.title)
     if number and number == session_number(stored.title) and not agree(day, on):
         return False  # `resolve/questions.py` has asked about its day
-    is_numbered = all(NUMERALS.search(one.title) for one in (event, stored))
+    is_numbered = all(NUMERALS.search(side.title) for side in (event, stored))
     return is_numbered or (agree(day, on) and not (is_year_only(day) or is_year_only(on)))
 
 

@@ -1,4 +1,4 @@
-"""Ask whether a new matter, event or deputy is one that another book already has in other words."""
+"""Ask whether a new matter, event or deputy duplicates a known one that is worded differently."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
@@ -166,7 +166,9 @@ class NearMatters:
                     if bool(parties) != bool(people) and matter.text != text
                 ),
             )
-            other = next((one for one in near if self._is_elsewhere(one, draft)), None)
+            other = next(
+                (candidate for candidate in near if self._is_elsewhere(candidate, draft)), None
+            )
             if other and (answer := self._ask(examined, people, text, other)) != OTHER_RECORD:
                 self.context.forget(draft.row)
                 if answer == SAME_RECORD:
@@ -174,7 +176,7 @@ class NearMatters:
                     settle(self._join(examined, stored, FIELDS[table][-1]))
                 return
         if draft.known is not None and draft.known.pk:
-            known[:] = [one for one in known if one.pk != draft.known.pk]
+            known[:] = [candidate for candidate in known if candidate.pk != draft.known.pk]
         known.append(_Matter(text, draft.source, None))
         of_day.append((people, known[-1]))
 
@@ -191,7 +193,7 @@ class NearMatters:
         for name in _named_people(vars(row)[people]):
             for stored in self._by_person.get((table, name), ()):
                 words = vars(stored)[wording]
-                is_one_day = is_same_day(*(value_as_known(one, day) for one in (row, stored)))
+                is_one_day = is_same_day(*(value_as_known(side, day) for side in (row, stored)))
                 is_free = stored.pk not in self.merge.seen[table]
                 if is_one_day and is_free and not is_renumbered(words, text):
                     yield _Matter(words, _STORED, stored.pk)
@@ -213,7 +215,7 @@ class NearMatters:
         # 岳大姐 may be 岳秀娥, and of one person fewer words need be alike.
         for stored in self._by_surname.get((table, vars(row)[people][:1]), ()):
             is_same_person = vars(stored)[people] == vars(row)[people]
-            is_one_day = is_same_day(*(value_as_known(one, day) for one in (row, stored)))
+            is_one_day = is_same_day(*(value_as_known(side, day) for side in (row, stored)))
             is_alike = is_same_person != is_one_day and share_characters(every[stored], text)
             if is_alike or (is_same_person and _is_summary(row)):
                 found.setdefault(stored, (day, "village_id"))

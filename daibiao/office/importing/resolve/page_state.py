@@ -1,4 +1,4 @@
-"""One page of one file during an import, and the resulting state of its lines."""
+"""Track one parsed table during an import, and work out the resulting state of its rows."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -63,7 +63,7 @@ class PageState:
 
     @property
     def is_undated(self) -> bool:
-        """Whether the page has no date column; dated pages are read first."""
+        """Whether the table has no date column; dated tables are read first."""
         return BY_SLUG[self.slug].day not in self.page.headings
 
     @property
@@ -117,35 +117,35 @@ class PageState:
         return self.rows is not None and self.rows[row]
 
 
-def drop_redundant_logs(pieces: Iterable[PageState]) -> list[PageState]:
+def drop_redundant_logs(page_states: Iterable[PageState]) -> list[PageState]:
     """Return the tables except those derived from a log whose register has a table of its own."""
-    every, remaining = list(pieces), []
+    every, remaining = list(page_states), []
     fields_by_slug: dict[str, set[str]] = {}
-    for piece in every:
-        is_plan = any(guess.answer == ONLY_PLANNED for guess in piece.guesses)
-        if piece.page.layout != LOG and not is_plan:
-            fields_by_slug.setdefault(piece.slug, set()).update(piece.page.headings)
-    for piece in every:
+    for page_state in every:
+        is_plan = any(guess.answer == ONLY_PLANNED for guess in page_state.guesses)
+        if page_state.page.layout != LOG and not is_plan:
+            fields_by_slug.setdefault(page_state.slug, set()).update(page_state.page.headings)
+    for page_state in every:
         if (
-            piece.page.layout == LOG
-            and piece.slug in fields_by_slug
-            and not _supplies_members(piece, fields_by_slug)
+            page_state.page.layout == LOG
+            and page_state.slug in fields_by_slug
+            and not _supplies_members(page_state, fields_by_slug)
         ):
-            piece.verdict.why = "另有这种台账，这里不再重复登记"
+            page_state.verdict.why = "另有这种台账，这里不再重复登记"
         else:
-            remaining.append(piece)
+            remaining.append(page_state)
     return remaining
 
 
-def _supplies_members(piece: PageState, fields_by_slug: dict[str, set[str]]) -> bool:
-    """Whether the piece gives the members that the group table itself lacks."""
+def _supplies_members(page_state: PageState, fields_by_slug: dict[str, set[str]]) -> bool:
+    """Whether this table lists the group members that the table of groups itself lacks."""
     who = {"members", "member"}
-    return piece.slug == "groups" and fields_by_slug[piece.slug].isdisjoint(who)
+    return page_state.slug == "groups" and fields_by_slug[page_state.slug].isdisjoint(who)
 
 
-def release_rows(pieces: Iterable[PageState]) -> None:
-    """Let plain tables free their rows on the next pass, which is the last."""
-    sources = [piece.page.source for piece in pieces]
+def release_rows(page_states: Iterable[PageState]) -> None:
+    """Let ordinary tables free their rows from memory during the next pass, which is the last."""
+    sources = [page_state.page.source for page_state in page_states]
     tables = [
         source
         for source in sources
@@ -157,7 +157,7 @@ def release_rows(pieces: Iterable[PageState]) -> None:
 
 
 def restrict_to_filling(examined: ExaminedLine, *, written: bool) -> None:
-    """Let an already written line only fill fields that are still empty."""
+    """Restrict a row that was already written to filling the fields that are still empty."""
     if written:
         for draft in examined.drafts:
             draft.fills = True
@@ -225,7 +225,7 @@ def mark_inferred(examined: ExaminedLine) -> None:
 
 
 def state_of(examined: ExaminedLine) -> RowState:
-    """Return the line's state from its drafts, and copy their problems to it."""
+    """Return whether the row is new, changed or otherwise; copy its drafts' problems to it."""
     if len(examined.drafts) == 1 and examined.drafts[0].did is Did.ADDED:
         first = examined.drafts[0]
         if not (first.wrong or first.is_repeat or first.problems):

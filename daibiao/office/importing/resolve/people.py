@@ -1,4 +1,4 @@
-"""Find the deputy that a line names; without a roster, people are identified by name alone."""
+"""Find the deputy whom a row names; without a roster, people are identified by name alone."""
 
 import re
 from typing import Any
@@ -116,7 +116,7 @@ def _compare_with_roster(lookup: LookupResult, column: Column, name: Name) -> No
     group = plain(as_text(lookup.values.get("group")))
     if person.pk and group and GROUP_FACT not in lookup.line.facts:
         joined = person.group_roles.values_list("group__name", flat=True)
-        if joined and not any(_may_be_one_group(plain(one), group) for one in joined):
+        if joined and not any(_may_be_one_group(plain(title), group) for title in joined):
             message = f"{person}已编在其他小组，“所在小组”没有写入；调整小组请到名册里修改"
             lookup.add_problem(ProblemSeverity.REPAIRED, "not_read", message, "group")
     details = {name: as_text(lookup.values.get(f"person__{name}")) for name in IDENTIFYING_FIELDS}
@@ -233,7 +233,7 @@ def _without_post(lookup: LookupResult, text: str) -> str:
 
 
 def _match_name_with_village(lookup: LookupResult, text: str) -> FoundPerson | None:
-    """铁窑游岑雪 or 幸定国-大坪坝, where a village tells two of them apart."""
+    """Return the person meant by a name written together with a village, or None."""
     name, _, place = text.partition("-")
     if place and lookup.context.people.is_known(name):
         named_village = lookup.context.villages.find(place).village
@@ -260,7 +260,7 @@ def _is_a_name(lookup: LookupResult, column: Column, name: Name) -> bool:
 
 
 def _take_role_from_note(lookup: LookupResult, name: Name) -> None:
-    """Take the role in a group from the note after a name: 龚芳（组长）."""
+    """Set a member's role in the group from the bracketed note after the name."""
     if lookup.slug == "groups" and name.note and "part" not in lookup.values:
         listed = lookup.line.values.get("members")
         if isinstance(listed, tuple) and len(listed) > 1:

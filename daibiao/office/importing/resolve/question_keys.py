@@ -1,4 +1,4 @@
-"""The key under which rows with the same question about the same word are grouped."""
+"""Compute the key that groups the rows which raise the same question about the same text."""
 
 import hashlib
 import re

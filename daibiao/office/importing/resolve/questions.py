@@ -1,4 +1,4 @@
-"""Questions that need the whole import, or evidence from another register."""
+"""Raise the questions about a row that depend on other rows, registers or stored records."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -124,7 +124,7 @@ class QuestionFinder:
             line.doubt(rule.code, f"{message}。", field=name, suggestion=rule.advice, text=text)
 
     def _ask_who_came(self, line: ImportLine, resolved: ResolvedLine) -> None:
-        """Offer a count for 全体代表, and ask before a name off the roster counts as a deputy."""
+        """Suggest a count for "all deputies", and ask before counting a name off the roster."""
         context, name = resolved.context, BY_SLUG[resolved.register].head_count_field
         for problem in line.problems:
             if problem.field == name and ALL_DEPUTIES.fullmatch(problem.text):
@@ -132,7 +132,7 @@ class QuestionFinder:
                     context, resolved.day("event__held_on"), context.level
                 )
                 remark, excuses = ABSENCE.subn("、", as_text(line.values.get("event__remark")))
-                away = sum(context.people.is_known(one.text) for one in read_names(remark))
+                away = sum(context.people.is_known(excused.text) for excused in read_names(remark))
                 problem.suggestion = seated - away * bool(excuses) if seated else None
                 problem.written = problem.text
                 problem.message = (
@@ -140,7 +140,9 @@ class QuestionFinder:
                 )
         names = line.facts.get(ATTENDEES, ())
         others = [
-            one for one in names if not (context.people.is_known(one) or one in context.awaited)
+            person_name
+            for person_name in names
+            if not (context.people.is_known(person_name) or person_name in context.awaited)
         ]
         is_open = all(p.field != name or p.kind is ProblemSeverity.REPAIRED for p in line.problems)
         if context.has_roster and others and is_open and line.values.get(name) == len(names):
@@ -300,7 +302,9 @@ def _ask_about_second_seat(line: ImportLine, resolved: ResolvedLine) -> LineProb
     held = tuple(level for level in seats if any(seat.pk for seat in seats[level]))
     if not held or {*levels} <= {*held}:
         return None
-    old, new = (format_suggestion(line.register, "level", one) for one in (held, levels))
+    old, new = (
+        format_suggestion(line.register, "level", level_set) for level_set in (held, levels)
+    )
     message = f"名册里已是{old}代表，按表名还要登记为{new}代表。是哪一级的代表？"
     cell = line.cell("person__name")
     return LineProblem(ProblemSeverity.DOUBTFUL, "second_seat", message, "level", cell, levels)
@@ -408,7 +412,7 @@ def _heading(line: ImportLine, name: str) -> str:
 
 
 def _suggest_as_written(line: ImportLine, problem: LineProblem) -> tuple[Any, str] | None:
-    """Return a rough number as its own suggestion, without evidence: 40 for 四十左右."""
+    """Return (the parsed number, no evidence) as the suggestion for a rough count, or None."""
     number = line.values.get(problem.field)
     return (number, "") if number is not None else None
 

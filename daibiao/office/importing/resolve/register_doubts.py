@@ -1,4 +1,4 @@
-"""Find what speaks against the register that a table's headings suggested."""
+"""Find reasons to doubt that a table belongs to the register that its headings suggested."""
 
 from collections import defaultdict
 from itertools import islice

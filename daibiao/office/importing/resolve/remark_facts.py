@@ -1,4 +1,4 @@
-"""Applies facts read from remarks: an ending, a by-election, the fate of a suggestion."""
+"""Apply what a row's remark says: a mandate's end, a by-election, a suggestion's outcome."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -83,7 +83,7 @@ def complete_date(value: Any, year: int) -> Any:
 
 
 def _apply_extension(resolved: ResolvedLine, value: Any) -> None:
-    """Take a suggestion's deadline from the remark: 情况复杂，7月22日前答复."""
+    """Set a suggestion's deadline to the date that its remark gives."""
     if resolved.register == "suggestions" and (day := complete_date(value, resolved.context.year)):
         resolved.values["due_on"] = day
 

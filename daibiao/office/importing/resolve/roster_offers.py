@@ -61,7 +61,7 @@ def find_offers(
     if not _pages_of("deputies", [page]):
         return
     lines = [line for line in page.lines if line.standing is LineStanding.CONFIRMED]
-    groups = [line for one in _pages_of("groups", uploaded) for line in one.lines]
+    groups = [line for group_page in _pages_of("groups", uploaded) for line in group_page.lines]
     if not any(line.values.get("members") or line.values.get("member") for line in groups):
         yield from _groups(page, lines, context, groups)
     if not _pages_of("districts", uploaded):
@@ -150,7 +150,7 @@ def _is_new_membership(text: str, roles: list[GroupRole], context: ImportContext
 
 
 def _remark_of(page: ImportPage, line: ImportLine, group: str) -> str:
-    """Return the remark with 本组 for the name of the line's own group: 第一小组组长."""
+    """Return a roster row's remark and post, with its own group's name as 本组 (this group)."""
     notes = [as_text(line.values.get("remark"))]
     if "组" in page.headings.get(_POST, ""):  # 组内职务; under 职务, 组长 may be a village's
         notes.append(as_text(line.values.get(_POST)))
@@ -166,7 +166,9 @@ def _leading_parts(
     for which the remarks name two.
     """
     matches = {row: match for row in groups if (match := _LEADS.search(remarks[row]))}
-    parts = {row: GroupPart.VICE if one[1] else GroupPart.LEADER for row, one in matches.items()}
+    parts = {
+        row: GroupPart.VICE if match[1] else GroupPart.LEADER for row, match in matches.items()
+    }
     named = Counter(groups[row] for row, part in parts.items() if part is GroupPart.LEADER)
     unclear = [
         name for name, count in named.items() if count > 1 or name in led or _is_led(name, context)
@@ -253,7 +255,7 @@ def _districts(
 
 
 def _district_of(page: ImportPage, line: ImportLine) -> str:
-    """Return the cell under a heading that ends with 选区, whether or not it gave the village."""
+    """Return the text in a roster row's column of electoral districts (选区)."""
     cells = [
         (heading, text) for heading, _, text in (c.partition("：") for c in line.unmapped_cells)
     ]

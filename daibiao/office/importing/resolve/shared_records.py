@@ -1,4 +1,4 @@
-"""The gate for records: lines that meet in one record and differ are asked about.
+"""Find rows of one import that describe the same record, and ask where they conflict.
 
 Lines that only add to each other are joined, remarks included.
 """
@@ -39,7 +39,7 @@ MAX_LISTED_FIELDS = 3
 
 
 class _Claim(NamedTuple):
-    """A row's draft for a record and its chunk's number; only the newest chunk can change."""
+    """A row that proposes a record, with its chunk's number; only the newest chunk can change."""
 
     line: ImportLine
     draft: RowDraft
@@ -193,7 +193,7 @@ class SharedRecords:
     def _ask(
         self, examined: ExaminedLine, draft: RowDraft, where: str, details: str, *, is_open: bool
     ) -> str:
-        """Add the question to the line, and return its answer or ""."""
+        """Add to the row the question about its conflict with another; return the answer or ""."""
         line, register = examined.line, BY_CODE[examined.line.register]
         names = (register.day, register.title, *register.import_hints.identity)
         identity = [(name, str(line.values.get(name))) for name in names]

@@ -1,4 +1,4 @@
-"""Check a page against itself before writing: its totals, its balances and its equal lines."""
+"""Check a parsed table for consistency: its totals, its balances and its duplicate rows."""
 
 import re
 from collections import defaultdict
@@ -77,7 +77,7 @@ def ask_about_other_town(page: ImportPage, title: str, town: str) -> Iterator[Ta
 
 
 def _stated_headcount(page: ImportPage) -> Iterator[TableGuess]:
-    """Yield a notice if 共11名 above a roster is not the number of deputies that were read."""
+    """Yield a notice if the number of deputies stated above a roster differs from those read."""
     above = [cell for row in page.top[: page.header or 0] for cell in row]
     stated = _STATED_DEPUTIES.findall(" ".join(above))
     if len(stated) != 1:
@@ -174,7 +174,7 @@ def _equal_payments(
     for name in _SUMS[BY_CODE[first.register].slug]:
         if name in page.totals and first.values.get(name):
             every = _sum([line for line in lines if line.standing is LineStanding.CONFIRMED], name)
-            once = every - _sum([line for one in groups for line in one[1:]], name)
+            once = every - _sum([line for equal_lines in groups for line in equal_lines[1:]], name)
             if abs(once - page.totals[name]) < TOLERANCE and guess.answer != COUNT_EACH:
                 guess.answer, guess.evidence = COUNT_ONCE, "合计只算了一次"
                 explained.add(name)

@@ -1,4 +1,4 @@
-"""Find lines that only add up the lines beside them, without saying 小计."""
+"""Find rows that are unlabelled subtotals of the rows next to them."""
 
 from collections.abc import Iterator, Sequence
 
@@ -36,7 +36,9 @@ def find_subtotals(code: str, lines: Sequence[ImportLine]) -> Iterator[TableGues
     is_telling = len(filled) > 1 or filled[0].kind is Kind.MONEY
     yield TableGuess(
         GuessKind.SUBTOTAL,
-        guess_key(GuessKind.SUBTOTAL, code, [sorted(one.values.items()) for one, _ in found]),
+        guess_key(
+            GuessKind.SUBTOTAL, code, [sorted(subtotal.values.items()) for subtotal, _ in found]
+        ),
         f"第{listed}行没有日期，数字像是相邻几行的小计。是一条记录吗？",
         (IS_SUBTOTAL, IS_RECORD),
         f"A{rows[0]}",

@@ -1,4 +1,4 @@
-"""Count the imported rows that no figure includes, and say what each lacks."""
+"""Count the imported rows that no statistic includes, and say what each lacks."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -13,14 +13,16 @@ from daibiao.records.catalogue import BY_SLUG
 def note_uncounted(verdict: SheetVerdict, slug: str, row: int, drafts: Sequence[RowDraft]) -> None:
     """Note on `verdict` a row that no statistic will count: unconfirmed, or missing a value."""
     standings = (vars(draft.row).get("standing") for draft in drafts)
-    if standing := next((one for one in standings if one and one != Standing.CONFIRMED), None):
+    if standing := next(
+        (standing for standing in standings if standing and standing != Standing.CONFIRMED), None
+    ):
         verdict.set_aside[row] = Standing(standing).label
     if drafts and (why := _describe_lacking(slug, drafts)):
         verdict.lacking[why] += 1
 
 
 def _describe_lacking(slug: str, drafts: Iterable[RowDraft]) -> str:
-    """Return the missing headings that keep a line out of every figure, or ""."""
+    """Return the headings of the missing values that keep a row out of all statistics, or ""."""
     register = BY_SLUG[slug]
     headings: tuple[str, ...] = ()
     for draft in drafts:

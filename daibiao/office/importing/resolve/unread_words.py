@@ -1,4 +1,4 @@
-"""Ask about the rows of which an unread column says that they came to nothing."""
+"""Ask about rows that an unassigned column describes as failed or not carried out."""
 
 from collections import defaultdict
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Name the replies after which their questions are still open."""
+"""Report the user's replies that were not understood, so that their questions stay open."""
 
 from collections.abc import Mapping
 

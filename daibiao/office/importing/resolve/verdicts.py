@@ -61,7 +61,7 @@ STATE_RANK = {state: rank for rank, state in enumerate(RowState)}
 
 @dataclass(slots=True)
 class RowProblem:
-    """One problem of one row; ``answered`` when somebody has already decided it."""
+    """A question or error in one spreadsheet row; `answered` if the user has decided it."""
 
     row: int
     column: str
@@ -160,7 +160,7 @@ class SheetVerdict:
 
     @property
     def notices(self) -> list[str]:
-        """All `weighty_notices`, a few on cells left empty or read loosely, and `table_notices`."""
+        """The messages on how the table was read: all important ones, and a few on single cells."""
         alike = [asked for asked in self.problems if asked.problem.code in _ASSUMED]
         repaired = (
             asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
@@ -177,7 +177,7 @@ class SheetVerdict:
 
     @property
     def weighty_notices(self) -> list[str]:
-        """Each corrected name and each reason for inferred secrecy, with its rows."""
+        """Messages on each corrected name and each inferred confidentiality, with their rows."""
         rows: defaultdict[str, list[str]] = defaultdict(list)
         for asked in self.problems:
             is_secrecy = asked.problem.code == "usual" and asked.problem.field == SECRET
@@ -199,7 +199,9 @@ class SheetVerdict:
             rows = [f"第{row}行（{why}）" for row, why in self.set_aside.items()]
             more = f"等{len(rows)}行" if rows[MAX_WARNINGS:] else ""
             notices.append(f"{'、'.join(rows[:MAX_WARNINGS])}{more}照表登记，不计入数字")
-        if proposed := [one.problem.text for one in self.problems if one.problem.code == PROPOSED]:
+        if proposed := [
+            asked.problem.text for asked in self.problems if asked.problem.code == PROPOSED
+        ]:
             listed = "；".join(proposed[:MAX_WARNINGS]) + ("等" if proposed[MAX_WARNINGS:] else "")
             notices.append(f"培训类别是按主题推定的，不对的请在写入后修改：{listed}")
         if self.below_village:
@@ -210,7 +212,7 @@ class SheetVerdict:
     def warnings(self) -> list[str]:
         """Messages about rows that, unasked, may duplicate, merge or publish, or lose a cell."""
         problems = (asked.problem for asked in self.problems)
-        messages = dict.fromkeys(one.message for one in problems if one.code in _WARNINGS)
+        messages = dict.fromkeys(asked.message for asked in problems if asked.code in _WARNINGS)
         shown = [*messages][:MAX_WARNINGS]
         if len(messages) > len(shown):
             shown.append(f"另有{len(messages) - len(shown)}处，见各行")
@@ -226,12 +228,12 @@ class SheetVerdict:
 
     @property
     def unread(self) -> list[tuple[str, int]]:
-        """Columns that went into no field, and how many cells they hold."""
+        """The (heading, cell count) of each column that was assigned to no field."""
         return [(column.heading, column.cells) for column in self.page.unread]
 
     @property
     def in_remark(self) -> list[tuple[str, int]]:
-        """Columns whose cells are written to the remark, and how many."""
+        """The (heading, cell count) of each column whose cells are written to the remark."""
         return [*self.remark_cells.items()]
 
     @property
@@ -253,7 +255,7 @@ class SheetVerdict:
 
     @property
     def not_stored(self) -> list[tuple[str, int]]:
-        """The `unread` columns of which nothing is written."""
+        """The unassigned columns of which nothing is written, not even to the remark."""
         return columns_not_stored(self.unread, self.remark_cells)
 
     def count_remark_cells(self, cells: Iterable[str]) -> None:
@@ -262,7 +264,7 @@ class SheetVerdict:
 
     @property
     def emptied(self) -> list[RowProblem]:
-        """Cells that could not be read and were left empty, though their rows are written."""
+        """The problems of unreadable cells that were left empty in rows that are written."""
         repaired = [
             asked for asked in self.problems if asked.problem.kind is ProblemSeverity.REPAIRED
         ]
@@ -393,7 +395,7 @@ class ImportVerdict:
 
     @property
     def codes(self) -> set[str]:
-        """The registers that were read."""
+        """The codes of the registers for which tables were read."""
         sheets = (sheet for file in (*self.files, *self.along) for sheet in file.sheets)
         return {sheet.code for sheet in sheets if sheet.code}
 

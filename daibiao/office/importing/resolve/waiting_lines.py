@@ -1,4 +1,4 @@
-"""Tracks the lines that wait for data which a later workbook may supply."""
+"""Track the imported rows that wait for data which a later workbook may supply."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -68,7 +68,7 @@ class WaitingTracker:
             self._dependent.append((register, line))
 
     def collect_waiting(self, context: ImportContext) -> list[WaitingLine]:
-        """Return the waiting lines; an attendance sheet waits as a whole."""
+        """Return the rows that wait for later data; an attendance sheet waits as a whole."""
         dependent = [
             line for register, line in self._dependent if _is_dependency_empty(register, context)
         ]

@@ -1,4 +1,4 @@
-"""The meanings that users gave unknown words: stored per township, shared by its county."""
+"""Remember the meanings that users gave to unknown cell values, per township and per county."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -41,7 +41,7 @@ class WordMeaning(NamedTuple):
         }
 
 
-def mark_of_word(register: str, problem: LineProblem) -> str:
+def word_answer_key(register: str, problem: LineProblem) -> str:
     """Return the key under which a word's meaning is stored, or "" for other questions."""
     if not problem.written:
         return ""

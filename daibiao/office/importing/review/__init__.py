@@ -1,1 +1,1 @@
-"""What a user sees and changes: an import's questions, the plan editor, and recovery."""
+"""Let a user review an import: answer questions, correct the reading, restore overwritten rows."""

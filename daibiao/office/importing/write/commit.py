@@ -28,7 +28,7 @@ LOCK_TIMEOUT = 900  # seconds
 def write_batch(
     evaluated: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
 ) -> ImportVerdict:
-    """Write the import and return its verdict; call within a transaction."""
+    """Write an evaluated import and return its results; call within a transaction."""
     batch = ImportBatch.objects.create(
         township=request.township, year=request.year, made_by=by.name
     )

@@ -1,4 +1,4 @@
-"""Take off a roll the deputies whom a corrected sheet no longer names."""
+"""Delete the attendance of deputies whom a corrected sheet no longer lists."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -31,16 +31,18 @@ class CorrectedRolls:
     merge: MergeState
     _rolls: dict[int, list[_Roll]] = field(default_factory=dict)
 
-    def note(self, examined: ExaminedLine, piece: PageState) -> None:
+    def note(self, examined: ExaminedLine, page_state: PageState) -> None:
         """Remember the stored events for which a row of a re-uploaded sheet lists attendees."""
         names_people = ATTENDEES in examined.line.facts or PARTICIPANTS in examined.line.facts
         if not (names_people and self.merge.lineage[examined.source[:2]]):
             return
-        if piece.workbook_id is not None or any(draft.is_disputed for draft in examined.drafts):
+        if page_state.workbook_id is not None or any(
+            draft.is_disputed for draft in examined.drafts
+        ):
             return
         for draft in examined.drafts:
             if isinstance(draft.known, Event) and draft.known.pk:
-                roll = _Roll(examined.source, piece.verdict.effect)
+                roll = _Roll(examined.source, page_state.verdict.effect)
                 self._rolls.setdefault(draft.known.pk, []).append(roll)
 
     def find_removed(self) -> Iterator[tuple[Attendance, LineAddress]]:

@@ -30,7 +30,7 @@ from daibiao.office.importing.write.saved_choices import plans_for
 
 @dataclass(frozen=True, kw_only=True)
 class ImportRequest:
-    """What to import, and how to decide doubtful lines.
+    """What to import, and how to decide doubtful rows.
 
     `left_out` lists the (file, sheet) pairs to skip. `recalled` holds the answers of the imports
     that this one replaces. `plans` fix how sheets are read. `void_missing` voids the records whose
@@ -126,7 +126,7 @@ def _create_run(
 def _retained_workbooks(
     request: ImportRequest, files: list[tuple[str, Path]]
 ) -> list[RetainedWorkbook]:
-    """Return the stored workbooks with waiting lines, except those uploaded again."""
+    """Return the stored workbooks with rows that wait for data, except those uploaded again."""
     given = {digest_of(path) for _, path in files if path.is_file()}
     return load_retained(request.township, request.year, given)
 

@@ -25,15 +25,15 @@ PROGRESS_EVERY = 4000
 
 
 def find_pairings(
-    pieces: Sequence[PageState],
+    page_states: Sequence[PageState],
     context: ImportContext,
     finder: PairFinder,
     decisions: RowDecisions,
     heads: HeadcountIndex,
     progress: Callable[[str], None],
 ) -> DraftPairings:
-    """Return how the uploaded rows pair with imported records. Only `finder` is modified."""
-    tables = {BY_SLUG[piece.slug].model._meta.label for piece in pieces}
+    """Return the uploaded rows paired with the records they correct. Only `finder` is modified."""
+    tables = {BY_SLUG[page_state.slug].model._meta.label for page_state in page_states}
     earlier = ImportedRow.objects.filter(batch__township=context.township, batch__undone_at=None)
     if not earlier.filter(table__in=tables).exists():
         return DraftPairings()
@@ -44,21 +44,21 @@ def find_pairings(
     # Kept copies are paired apart: they do not show that a record is still in the upload.
     retained_finder = PairFinder(finder.baseline, {})
     records = AgreeingRecords(scratch)
-    for piece in pieces:
+    for page_state in page_states:
         examiner = LineExaminer(scratch, questions, decisions)
-        scratch.headings = piece.page.headings
-        for count, line in enumerate(piece.lines):
+        scratch.headings = page_state.page.headings
+        for count, line in enumerate(page_state.lines):
             if count % PROGRESS_EVERY == 0:
-                progress(f"比对 {piece.file} {piece.page.sheet}")
+                progress(f"比对 {page_state.file} {page_state.page.sheet}")
             # Examining changes a line, and some layouts hand out the same objects on every pass.
             problems = [copy(problem) for problem in line.problems]
             line_copy = replace(
                 line, values=line.values.copy(), facts={**line.facts}, problems=problems
             )
-            drafts = examiner.examine(line_copy, piece.source(line.row)).drafts
-            if piece.workbook_id is None:
+            drafts = examiner.examine(line_copy, page_state.source(line.row)).drafts
+            if page_state.workbook_id is None:
                 finder.add(BY_CODE[line.register].slug, drafts, records)
-            elif piece.was_written(line.row):
+            elif page_state.was_written(line.row):
                 retained_finder.add(BY_CODE[line.register].slug, drafts, records)
     pairings = finder.pairings()
     claimed = {(type(draft.row), pk) for draft, pk in pairings.certain}

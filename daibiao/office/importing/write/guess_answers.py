@@ -1,4 +1,4 @@
-"""Read a table as the answers to its guesses say; an open guess is not applied, or holds rows."""
+"""Re-read a table according to the user's answers to the assumptions made about it."""
 
 from copy import deepcopy
 from dataclasses import replace

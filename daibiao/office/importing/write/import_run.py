@@ -1,4 +1,4 @@
-"""One pass from files to verdict: read, examine and prepare the writes."""
+"""Read an import's files, check their rows and prepare the writes, without writing."""
 
 import logging
 from collections import ChainMap, Counter
@@ -124,41 +124,48 @@ class ImportRun:
 
     def run(self, files: Iterable[tuple[str, Path]]) -> ImportVerdict:
         """Examine the files and return the result, writing nothing. Raises UnreadableFile."""
-        pieces = drop_redundant_logs([*self._read(files), *self._read_retained()])
-        pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
+        page_states = drop_redundant_logs([*self._read(files), *self._read_retained()])
+        page_states.sort(
+            key=lambda page_state: (ORDER[page_state.slug], page_state.file, page_state.is_undated)
+        )
         self.expect(self.total)
-        detect_stages(self.context, ((piece.file, piece.slug, piece.page) for piece in pieces))
-        rosters = (piece.page for piece in pieces if piece.slug == ROSTER_SLUG)
+        detect_stages(
+            self.context,
+            ((page_state.file, page_state.slug, page_state.page) for page_state in page_states),
+        )
+        rosters = (page_state.page for page_state in page_states if page_state.slug == ROSTER_SLUG)
         self.context.listed = levels_listed(rosters)
-        for piece in pieces:
-            if piece.slug in HEAD_COUNTS and piece.page.register:
-                self.heads.read(piece.page.register, piece.page.lines)
-        rereads = self._pair(pieces)
-        pieces = [piece for piece in pieces if not self._is_superseded(piece)]
-        release_rows(pieces)
+        for page_state in page_states:
+            if page_state.slug in HEAD_COUNTS and page_state.page.register:
+                self.heads.read(page_state.page.register, page_state.page.lines)
+        rereads = self._pair(page_states)
+        page_states = [
+            page_state for page_state in page_states if not self._is_superseded(page_state)
+        ]
+        release_rows(page_states)
         store = RowMatcher(self.context, self.merge)
         self.shared = SharedRecords(self.context, self.decisions, store.count_stored)
         questions = QuestionFinder(self.heads)
-        for slug, same in groupby(pieces, key=lambda piece: piece.slug):
-            for piece in same:
-                held = self.merge.questions if piece.workbook_id is None else {}
+        for slug, same in groupby(page_states, key=lambda page_state: page_state.slug):
+            for page_state in same:
+                held = self.merge.questions if page_state.workbook_id is None else {}
                 self._process_piece(
-                    piece, LineExaminer(self.context, questions, self.decisions, held), store
+                    page_state, LineExaminer(self.context, questions, self.decisions, held), store
                 )
             if slug in AFTER_REGISTER:  # one sheet counts who came, another names who stayed away
                 drafts = AFTER_REGISTER[slug](self.context)
                 store.settle(drafts)
                 self._prepare(drafts)
-        for piece in pieces:
-            piece.verdict.problems += _unattached_guesses(piece)
-            piece.verdict.problems.sort(key=lambda asked: asked.row)
-            piece.verdict.unused_replies = describe_unused_replies(
-                self.decisions.answers, piece.file, piece.verdict
+        for page_state in page_states:
+            page_state.verdict.problems += _unattached_guesses(page_state)
+            page_state.verdict.problems.sort(key=lambda asked: asked.row)
+            page_state.verdict.unused_replies = describe_unused_replies(
+                self.decisions.answers, page_state.file, page_state.verdict
             )
         self._find_missing(rereads)
         return self.verdict
 
-    def _pair(self, pieces: list[PageState]) -> dict[SheetId, RereadSheet]:
+    def _pair(self, page_states: list[PageState]) -> dict[SheetId, RereadSheet]:
         """Match uploaded rows with earlier imports; return the sheets imported unchanged before."""
         context = self.context
         rereads = find_rereads(context.township, context.year, self.verdict, self.merge)
@@ -166,16 +173,20 @@ class ImportRun:
             sheet: reread.origins[:1] for sheet, reread in rereads.items() if reread.same_lines
         }
         finder = PairFinder(self.merge.baseline, by_line)
-        pairings = find_pairings(pieces, context, finder, self.decisions, self.heads, self.progress)
+        pairings = find_pairings(
+            page_states, context, finder, self.decisions, self.heads, self.progress
+        )
         settle_pairings(pairings, context, self.merge)
         find_versions(self.verdict, self.merge)
         return rereads
 
-    def _is_superseded(self, piece: PageState) -> bool:
+    def _is_superseded(self, page_state: PageState) -> bool:
         """Return whether the table is from a stored copy of a sheet that is uploaded again."""
-        if piece.workbook_id is None:
+        if page_state.workbook_id is None:
             return False
-        origin = ImportedSheet(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
+        origin = ImportedSheet(
+            self.along[page_state.workbook_id].origin, page_state.file, page_state.page.sheet
+        )
         return any(origin in origins for origins in self.merge.lineage.values())
 
     def _find_missing(self, rereads: dict[SheetId, RereadSheet]) -> None:
@@ -219,7 +230,7 @@ class ImportRun:
         return self._screen(readings)
 
     def _screen(self, readings: list[tuple[FileVerdict, SheetReading]]) -> list[PageState]:
-        pieces = list(screen(readings, self.context, self.decisions))
+        page_states = list(screen(readings, self.context, self.decisions))
         for file, reading in readings:
             plan = reading.plan
             file.plans.append(plan)
@@ -231,11 +242,11 @@ class ImportRun:
         for file in self.verdict.files:
             for sheet in file.sheets:
                 sheet.left_out = (file.path, sheet.sheet) in self.left_out
-        return pieces
+        return page_states
 
     def _read_retained(self) -> list[PageState]:
         """Read the earlier workbooks again, and return their tables that have waiting rows."""
-        workbook_context, pieces = build_workbook_context(self.context), []
+        workbook_context, page_states = build_workbook_context(self.context), []
         for index, retained in enumerate(self.along):
             self.progress(f"重读 {retained.file}")
             file_verdict = FileVerdict(retained.file)
@@ -258,10 +269,10 @@ class ImportRun:
                     own = list(check_page(page, self.context.year))
                     for guess in own:
                         self.decisions.settle(guess, retained.file, page.sheet)
-                    pieces.append(
+                    page_states.append(
                         PageState(retained.file, page, verdict, index, rows, guesses + own)
                     )
-        return pieces
+        return page_states
 
     def _settled_pages(
         self, readings: Iterable[SheetReading]
@@ -271,37 +282,41 @@ class ImportRun:
                 guesses = settle_guesses(reading, at, self.decisions)
                 yield from ((page, guesses) for page in reading.pages[at])
 
-    def _process_piece(self, piece: PageState, examiner: LineExaminer, store: RowMatcher) -> None:
-        lines, register = piece.lines, BY_SLUG[piece.slug]
-        day = register.day if sets_year(register) and piece.has_explicit_year else ""
-        self.context.headings = piece.page.headings
-        piece.adds_to_records = has_earlier_records(
-            piece.slug, self.context.township, self._digest_of(piece)
+    def _process_piece(
+        self, page_state: PageState, examiner: LineExaminer, store: RowMatcher
+    ) -> None:
+        lines, register = page_state.lines, BY_SLUG[page_state.slug]
+        day = register.day if sets_year(register) and page_state.has_explicit_year else ""
+        self.context.headings = page_state.page.headings
+        page_state.adds_to_records = has_earlier_records(
+            page_state.slug, self.context.township, self._digest_of(page_state)
         )
-        waits = any(guess.holds and not guess.answer for guess in piece.guesses)
+        waits = any(guess.holds and not guess.answer for guess in page_state.guesses)
         may_imply = (
-            piece.is_undated or register.import_hints.steps or defaulted_identity(register.model)
+            page_state.is_undated
+            or register.import_hints.steps
+            or defaulted_identity(register.model)
         )
         while chunk := list(islice(lines, CHUNK)):
             examined_lines = []
             for line in chunk:
-                waits_for = piece.holding(line.row) if waits else ()
-                examined = examiner.examine(line, piece.source(line.row), waits_for)
-                if piece.workbook_id is None or not piece.was_written(line.row):
+                waits_for = page_state.holding(line.row) if waits else ()
+                examined = examiner.examine(line, page_state.source(line.row), waits_for)
+                if page_state.workbook_id is None or not page_state.was_written(line.row):
                     self.shared.check(examined, examiner)
                 examined_lines.append(examined)
                 mark_inferred(examined)
                 if line.problems or may_imply:
                     mark_implied(examined)
             self.shared.close_chunk()
-            if piece.rows:
+            if page_state.rows:
                 for examined in examined_lines:
-                    restrict_to_filling(examined, written=piece.was_written(examined.line.row))
-            sheet = (piece.file, piece.page.sheet)
-            if piece.workbook_id is None and self.merge.lineage[sheet]:
+                    restrict_to_filling(examined, written=page_state.was_written(examined.line.row))
+            sheet = (page_state.file, page_state.page.sheet)
+            if page_state.workbook_id is None and self.merge.lineage[sheet]:
                 for examined in examined_lines:
                     mark_emptied(examined, revised=sheet in self.merge.revised)
-            self._process_chunk(piece, examined_lines, store)
+            self._process_chunk(page_state, examined_lines, store)
             days = Counter(
                 e.line.values.get(day) for e in examined_lines if day and (e.drafts or waits)
             )
@@ -309,62 +324,67 @@ class ImportRun:
                 if (date := last_day(day_value)) is not None:
                     self.verdict.years[date.year] += times
                     if date > self.context.period.last and date.year == self.context.year:
-                        piece.verdict.after_cutoff += times
-            self.progress(f"核对 {piece.file} {piece.page.sheet} 到第{chunk[-1].row}行")
-        self._close_piece(piece)
+                        page_state.verdict.after_cutoff += times
+            self.progress(f"核对 {page_state.file} {page_state.page.sheet} 到第{chunk[-1].row}行")
+        self._close_piece(page_state)
 
-    def _digest_of(self, piece: PageState) -> str:
-        if piece.workbook_id is not None:
-            return self.along[piece.workbook_id].digest
-        return next(file.plans[0].digest for file in self.verdict.files if file.path == piece.file)
+    def _digest_of(self, page_state: PageState) -> str:
+        if page_state.workbook_id is not None:
+            return self.along[page_state.workbook_id].digest
+        return next(
+            file.plans[0].digest for file in self.verdict.files if file.path == page_state.file
+        )
 
-    def _close_piece(self, piece: PageState) -> None:
-        for row in piece.left_out_rows:
-            piece.verdict.state(row, RowState.IGNORED)
-        if piece.summariser:
+    def _close_piece(self, page_state: PageState) -> None:
+        for row in page_state.left_out_rows:
+            page_state.verdict.state(row, RowState.IGNORED)
+        if page_state.summariser:
             confirmed = ChainMap(self.decisions.fresh, self.decisions.remembered)
-            piece.verdict.summary, piece.summariser = piece.summariser.result(confirmed), None
-        piece.verdict.uncounted = summarize_uncounted(piece.verdict.lacking)
-        if piece.rows is None:
-            data_rows = piece.verdict.states.keys()
-            piece.verdict.ignored = sum(row not in data_rows for row in piece.page.kinds)
+            page_state.verdict.summary, page_state.summariser = (
+                page_state.summariser.result(confirmed),
+                None,
+            )
+        page_state.verdict.uncounted = summarize_uncounted(page_state.verdict.lacking)
+        if page_state.rows is None:
+            data_rows = page_state.verdict.states.keys()
+            page_state.verdict.ignored = sum(row not in data_rows for row in page_state.page.kinds)
 
     def _process_chunk(
-        self, piece: PageState, examined_lines: list[ExaminedLine], store: RowMatcher
+        self, page_state: PageState, examined_lines: list[ExaminedLine], store: RowMatcher
     ) -> None:
         store.settle([draft for examined in examined_lines for draft in examined.drafts])
-        examined_lines = self._without_outdated(piece, examined_lines)
+        examined_lines = self._without_outdated(page_state, examined_lines)
         self.near.check(examined_lines, store.settle)
-        date_changes(piece, examined_lines, self.context, self.merge, self.decisions)
+        date_changes(page_state, examined_lines, self.context, self.merge, self.decisions)
         states = [examined.state or state_of(examined) for examined in examined_lines]
         self._drop_wrong_lines(examined_lines, states)
-        self.context.awaited.update(_waiting_deputies(piece, examined_lines, states))
-        piece.verdict.count_remark_cells(
+        self.context.awaited.update(_waiting_deputies(page_state, examined_lines, states))
+        page_state.verdict.count_remark_cells(
             cell for examined in examined_lines for cell in examined.line.remark_cells
         )
-        _summarise(piece, examined_lines, states)
-        self.listener(piece, examined_lines, states)
+        _summarise(page_state, examined_lines, states)
+        self.listener(page_state, examined_lines, states)
         self.withdrawals.hold(examined for examined in examined_lines if examined.state)
         writable: list[RowDraft] = []
-        slug = piece.slug
+        slug = page_state.slug
         for examined, state in zip(examined_lines, states, strict=True):
             if state is not RowState.WRONG:
                 writable += examined.drafts
                 if state is RowState.NEW:
-                    piece.verdict.effect.add_record(examined.drafts)
+                    page_state.verdict.effect.add_record(examined.drafts)
                 if state is not RowState.NEW or len(examined.drafts) > 1:
-                    piece.verdict.effect.add(examined.drafts)
-                self.rolls.note(examined, piece)
-                note_uncounted(piece.verdict, slug, examined.line.row, examined.drafts)
+                    page_state.verdict.effect.add(examined.drafts)
+                self.rolls.note(examined, page_state)
+                note_uncounted(page_state.verdict, slug, examined.line.row, examined.drafts)
             if examined.problems or examined.lost or slug in MAY_WAIT:
-                self.waiting.note(slug, examined, state, piece.workbook_id)
+                self.waiting.note(slug, examined, state, page_state.workbook_id)
             if examined.line.kind is not RowKind.SECTION or examined.problems:
-                piece.verdict.state(examined.line.row, state)
+                page_state.verdict.state(examined.line.row, state)
             if examined.recalled:
-                piece.verdict.recalled.update(examined.recalled)
+                page_state.verdict.recalled.update(examined.recalled)
             for problem, answered in examined.problems:
-                column = piece.page.headings.get(problem.field, "")
-                piece.verdict.problems.append(
+                column = page_state.page.headings.get(problem.field, "")
+                page_state.verdict.problems.append(
                     RowProblem(examined.line.row, column, problem, answered, examined.line.register)
                 )
         # Re-reading a kept copy must not record its rows as seen in this batch's upload.
@@ -372,26 +392,30 @@ class ImportRun:
             [
                 d
                 for d in writable
-                if not (d.did is Did.SAME and piece.rows and piece.rows.get(d.source.line))
+                if not (
+                    d.did is Did.SAME and page_state.rows and page_state.rows.get(d.source.line)
+                )
                 and not _is_undecided(d)
             ]
         )
 
     def _without_outdated(
-        self, piece: PageState, examined_lines: list[ExaminedLine]
+        self, page_state: PageState, examined_lines: list[ExaminedLine]
     ) -> list[ExaminedLine]:
         """Return a reread earlier workbook's rows, except those whose records were corrected.
 
         Those would write the old values back, or keep waiting and return later as duplicates.
         """
         corrections = self.context.corrections
-        if piece.workbook_id is None:
+        if page_state.workbook_id is None:
             return examined_lines
-        origin = ImportedSheet(self.along[piece.workbook_id].origin, piece.file, piece.page.sheet)
+        origin = ImportedSheet(
+            self.along[page_state.workbook_id].origin, page_state.file, page_state.page.sheet
+        )
         examined_lines = [
             examined
             for examined in examined_lines
-            if not _has_lost_its_record(piece, examined, origin, self.merge.baseline)
+            if not _has_lost_its_record(page_state, examined, origin, self.merge.baseline)
         ]
         corrected = {(key[0], pk) for key, pk in corrections.items()}
 
@@ -424,12 +448,12 @@ class ImportRun:
 
 
 def _has_lost_its_record(
-    piece: PageState, examined: ExaminedLine, origin: ImportedSheet, baseline: Baseline
+    page_state: PageState, examined: ExaminedLine, origin: ImportedSheet, baseline: Baseline
 ) -> bool:
     """Whether a reread row that once wrote a record no longer matches it with certainty."""
-    model = BY_SLUG[piece.slug].model
+    model = BY_SLUG[page_state.slug].model
     drafts = [draft for draft in examined.drafts if type(draft.row) is model]
-    if len(drafts) != 1 or not piece.was_written(examined.line.row):
+    if len(drafts) != 1 or not page_state.was_written(examined.line.row):
         return False
     if drafts[0].did is not Did.ADDED and not _is_undecided(drafts[0]):
         return False
@@ -443,37 +467,39 @@ def _is_undecided(draft: RowDraft) -> bool:
     the record unasked.
     """
     choices = (choice for problem in draft.problems for choice in problem.choices)
-    return draft.did is Did.SAME and any(one in (OTHER_RECORD, FURTHER_REPLY) for one in choices)
+    return draft.did is Did.SAME and any(
+        choice in (OTHER_RECORD, FURTHER_REPLY) for choice in choices
+    )
 
 
 def _summarise(
-    piece: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
+    page_state: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
 ) -> None:
-    """Add the lines to their table's summary, and note those written with a value unknown."""
-    lacks_column = any(guess.holds_values and not guess.answer for guess in piece.guesses)
+    """Add the rows to their table's summary, and note those written with a value unknown."""
+    lacks_column = any(guess.holds_values and not guess.answer for guess in page_state.guesses)
     for examined, state in zip(examined_lines, states, strict=True):
         if state is RowState.IGNORED:
             continue
         if BELOW_VILLAGE in examined.line.facts:
-            piece.verdict.below_village += 1
-        if any(is_published_by(draft, BY_SLUG[piece.slug]) for draft in examined.drafts):
-            piece.verdict.published += 1
+            page_state.verdict.below_village += 1
+        if any(is_published_by(draft, BY_SLUG[page_state.slug]) for draft in examined.drafts):
+            page_state.verdict.published += 1
         waiting = examined.open_fields if examined.problems else []
         if (waiting or lacks_column) and state not in (RowState.DOUBTFUL, RowState.WRONG):
-            piece.verdict.incomplete.add(examined.line.row)
+            page_state.verdict.incomplete.add(examined.line.row)
         is_compound = state is RowState.NEW and len(examined.drafts) > 1
-        if is_compound and (name := name_addition(examined.drafts, BY_SLUG[piece.slug].model)):
-            piece.verdict.added_to_stored[name].add(examined.line.row)
-        if piece.summariser:
+        if is_compound and (name := name_addition(examined.drafts, BY_SLUG[page_state.slug].model)):
+            page_state.verdict.added_to_stored[name].add(examined.line.row)
+        if page_state.summariser:
             asked = [p.field for p, _ in examined.problems if p.kind is ProblemSeverity.DOUBTFUL]
-            piece.summariser.add(examined.line, asked, waiting)
+            page_state.summariser.add(examined.line, asked, waiting)
 
 
 def _waiting_deputies(
-    piece: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
+    page_state: PageState, examined_lines: list[ExaminedLine], states: list[RowState]
 ) -> Iterator[str]:
-    """Yield the names on those lines of a roster that wait for an answer."""
-    if piece.slug != ROSTER_SLUG:
+    """Yield the deputies' names in those rows of a roster that wait for the user's answer."""
+    if page_state.slug != ROSTER_SLUG:
         return
     for examined, state in zip(examined_lines, states, strict=True):
         name = examined.line.values.get("person__name")
@@ -481,11 +507,13 @@ def _waiting_deputies(
             yield name.text if isinstance(name, Name) else str(name)
 
 
-def _unattached_guesses(piece: PageState) -> Iterator[RowProblem]:
+def _unattached_guesses(page_state: PageState) -> Iterator[RowProblem]:
     """Yield the unanswered questions about a table that block none of its rows."""
-    for guess in piece.verdict.guesses:
+    for guess in page_state.verdict.guesses:
         if not (guess.answer or guess.holds or guess.is_notice):
-            yield RowProblem(guess.row, "", guess.as_problem(), register=piece.verdict.code or "")
+            yield RowProblem(
+                guess.row, "", guess.as_problem(), register=page_state.verdict.code or ""
+            )
 
 
 def build_workbook_context(context: ImportContext) -> WorkbookContext:
@@ -501,7 +529,7 @@ def build_workbook_context(context: ImportContext) -> WorkbookContext:
 
 
 def with_file_name(workbook_context: WorkbookContext, file: str) -> WorkbookContext:
-    """Return `workbook_context` with the file's name, which may hold what no sheet does."""
+    """Return `workbook_context` with the file's name, which may say what no sheet does."""
     return replace(workbook_context, called=Path(file).stem)
 
 

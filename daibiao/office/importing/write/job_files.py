@@ -27,11 +27,11 @@ PROGRESS_INTERVAL = 0.3  # seconds between two notes of progress
 
 
 class JobStopped(Exception):
-    """Somebody asked to stop; nothing is to be written."""
+    """A user asked to stop the import job; nothing is to be written."""
 
 
 class JobInterrupted(Exception):
-    """The program itself is ending; the job is taken up again at the next start."""
+    """The program is shutting down; the import job resumes at the next start."""
 
 
 @dataclass(frozen=True)
@@ -65,7 +65,7 @@ def folder(name: str) -> Path:
 
 
 def store_upload(name: str, chunks: Iterable[bytes]) -> tuple[str, int]:
-    """Store one upload in that folder; returns its random name and its size."""
+    """Store an upload in the job folder `name`; return its random file name and its size."""
     directory = folder(name)
     directory.mkdir(mode=OWNER_ONLY_FOLDER, parents=True, exist_ok=True)
     stored, size = new_name(), 0
@@ -165,7 +165,7 @@ class ShutdownFlag:
 
 
 class ProgressReporter:
-    """Notes a job's progress. Raises JobStopped or JobInterrupted where it must not go on."""
+    """Records a job's progress; raises JobStopped or JobInterrupted when the job must end."""
 
     def __init__(self, name: str) -> None:
         self._folder = folder(name)

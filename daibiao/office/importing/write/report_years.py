@@ -1,4 +1,4 @@
-"""Finds the years that an import belongs to, and opens their report years."""
+"""Find the years that an import's dates belong to, and create the missing report years."""
 
 import re
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Stores workbooks with waiting lines, so that the next import reads them again.
+"""Store workbooks whose rows wait for other data, so that the next import reads them again.
 
 The bytes are in the database, so they share the import's transaction, the backup and the database's
 access control.
@@ -40,7 +40,7 @@ TRACKED_BATCHES = 2  # undoing the newest batch needs the previous one's waiting
 
 @dataclass(frozen=True, slots=True)
 class RetainedWorkbook:
-    """An earlier workbook with waiting rows: (sheet, register) → row → already written."""
+    """An earlier workbook with rows that wait for data: (sheet, register) → row → is written."""
 
     file: str
     digest: str
@@ -84,7 +84,7 @@ class PackedFile:
 
 
 def pack(path: Path, *, always: bool) -> PackedFile:
-    """Compress the file; the bytes of a huge one are left out unless ``always``."""
+    """Return a file's digest and compressed bytes; a huge one's only digest, unless `always`."""
     if not always and path.stat().st_size > MAX_STORED_BYTES:
         return PackedFile(digest_of(path))
     digest, packed = hashlib.sha256(), io.BytesIO()

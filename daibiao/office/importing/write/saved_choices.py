@@ -1,4 +1,4 @@
-"""Plans and answers kept for later imports: saved, listed, forgotten, shared in a county."""
+"""Save, list, forget and share the reading plans and answers that later imports reuse."""
 
 import secrets
 from collections.abc import Iterable, Iterator
@@ -20,7 +20,7 @@ from daibiao.records.catalogue import BY_CODE
 
 
 class SavedChoice(NamedTuple):
-    """A remembered plan or reply, as listed for the user; `key` is what `forget` takes."""
+    """A saved reading plan or reply, as listed for the user; `key` is what `forget` takes."""
 
     key: str
     kind: str
@@ -71,7 +71,7 @@ def _answers(township: Township) -> Iterator[SavedChoice]:
 
 @transaction.atomic
 def forget(*, township: Township, key: str, by: Author) -> None:
-    """Forget one item of `list_remembered`. Records stay as they are. Raises NotAllowed."""
+    """Forget one saved reading plan or reply; records stay unchanged. Raises NotAllowed."""
     by.must_write(township.pk)
     item = next((item for item in list_remembered(township) if item.key == key), None)
     if item is None:

@@ -1,4 +1,4 @@
-"""Keep each imported workbook with its plan, so that the reading can be corrected later."""
+"""Keep each imported workbook with its reading plan, so that the reading can be corrected."""
 
 import zlib
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Turn the readings of an upload into pieces, with the guesses that a user must confirm."""
+"""Decide which of an upload's tables to import, and attach the assumptions to be confirmed."""
 
 import logging
 from collections import Counter
@@ -79,7 +79,9 @@ def screen(
     decisions: RowDecisions,
 ) -> Iterator[PageState]:
     """Add every table's result to its file, and yield the tables to import with their questions."""
-    tables = [_Table(file, one, at) for file, one in readings for at in range(len(one.pages))]
+    tables = [
+        _Table(file, reading, at) for file, reading in readings for at in range(len(reading.pages))
+    ]
     _weigh(tables, context)
     vouched = _vouched_folders(tables)
     checks: dict[int, list[TableGuess]] = {}
@@ -117,10 +119,12 @@ def screen(
         for page in table.pages:
             verdict = _add_verdict(table, page)
             if verdict.register:
-                piece = PageState(table.file.path, page, verdict, summariser=table.summariser(page))
-                _add_guesses(piece, table, checks[id(page)], decisions)
-                _add_offers(piece, context, uploaded, decisions)
-                yield piece
+                page_state = PageState(
+                    table.file.path, page, verdict, summariser=table.summariser(page)
+                )
+                _add_guesses(page_state, table, checks[id(page)], decisions)
+                _add_offers(page_state, context, uploaded, decisions)
+                yield page_state
 
 
 def _lies_ahead(table: _Table, context: ImportContext) -> bool:
@@ -135,7 +139,7 @@ def _weigh(tables: list[_Table], context: ImportContext) -> None:
     names = set[str]()
     by_sheet: dict[tuple[str, str], _Table] = {}
     # Rosters come first: their names vouch for the other tables.
-    for table in sorted(tables, key=lambda one: not _roster_pages(one.pages)):
+    for table in sorted(tables, key=lambda screened: not _roster_pages(screened.pages)):
         roster = DeputyNames(
             lambda n: n in names or context.people.is_known(n), context.has_roster or bool(names)
         )
@@ -235,30 +239,30 @@ def _add_verdict(table: _Table, page: ImportPage) -> SheetVerdict:
 
 
 def _add_guesses(
-    piece: PageState, table: _Table, own: list[TableGuess], decisions: RowDecisions
+    page_state: PageState, table: _Table, own: list[TableGuess], decisions: RowDecisions
 ) -> None:
-    """Answer the `own` assumptions from replies, and attach them and the table's to `piece`.
+    """Attach the assumptions about a table to its state, answering the `own` ones from replies.
 
     A table that gives rows to several registers shows its assumptions under only one.
     """
     for guess in own:
-        decisions.settle(guess, piece.file, piece.page.sheet)
-    piece.guesses = [*table.guesses, *own]
-    is_shown = piece.page is next(
+        decisions.settle(guess, page_state.file, page_state.page.sheet)
+    page_state.guesses = [*table.guesses, *own]
+    is_shown = page_state.page is next(
         (page for page in table.pages if page.register == table.plan.register), table.pages[0]
     )
-    piece.verdict.guesses += piece.guesses if is_shown else own
+    page_state.verdict.guesses += page_state.guesses if is_shown else own
 
 
 def _add_offers(
-    piece: PageState,
+    page_state: PageState,
     context: ImportContext,
     uploaded: Collection[ImportPage],
     decisions: RowDecisions,
 ) -> None:
-    for offer in find_offers(piece.page, context, uploaded):
-        decisions.settle(offer.guess, piece.file, piece.page.sheet)
-        piece.verdict.guesses.append(offer.guess)
+    for offer in find_offers(page_state.page, context, uploaded):
+        decisions.settle(offer.guess, page_state.file, page_state.page.sheet)
+        page_state.verdict.guesses.append(offer.guess)
         if offer.guess.is_agreed:
             for row, facts in offer.facts.items():
-                piece.facts.setdefault(row, {}).update(facts)
+                page_state.facts.setdefault(row, {}).update(facts)

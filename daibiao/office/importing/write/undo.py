@@ -22,16 +22,16 @@ EDITED = "edited"  # key in a batch's summary: its rows were edited before it fi
 
 
 class NoSuchBatch(Refused):
-    """There is no such import, or it has been taken back already."""
+    """There is no such import, or it has been undone already."""
 
 
 class LaterEdits(Refused):
-    """Something was changed after the import; taking it back would lose that."""
+    """Something was changed after the import, and undoing the import would lose that."""
 
 
 @transaction.atomic
 def undo(*, batch: int, by: Author) -> ImportBatch:
-    """Take an import back. Raises NoSuchBatch, LaterEdits, NotAllowed; then nothing is undone."""
+    """Undo an import, all or nothing. Raises NoSuchBatch, LaterEdits, NotAllowed."""
     import_batch = ImportBatch.objects.select_for_update().filter(pk=batch).first()
     if import_batch is None:
         raise NoSuchBatch(f"没有第{batch}批导入，请核对批号。")
@@ -86,7 +86,10 @@ def check_untouched(batch: ImportBatch) -> None:
 
 
 def revert_rows(notes: Iterable[ImportedRow], township: int, by: Author) -> None:
-    """Revert what the notes record, given newest first. Raises ValidationError, StillUsed."""
+    """Revert the changes in an import's `notes`, newest first.
+
+    Raises ValidationError, StillUsed.
+    """
     written = (note for note in notes if note.did != Did.SAME)
     for (label, _), rows in groupby(written, key=lambda note: (note.table, note.did)):
         _revert_table(label, list(rows), township, by.asked_already())

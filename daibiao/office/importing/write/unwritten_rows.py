@@ -107,7 +107,7 @@ def _create_entry(
 
 
 def files_of(left: UnwrittenWork) -> list[tuple[str, bytes]]:
-    """Return the name and bytes of each workbook. Raises NotKept."""
+    """Return the name and bytes of each workbook with unwritten rows. Raises NotKept."""
     digests = [workbook.digest for workbook in left.workbooks]
     contents = {
         stored.digest: stored.content for stored in BookBytes.objects.filter(digest__in=digests)

@@ -16,7 +16,7 @@ from daibiao.core.registers.standing import Standing
 from daibiao.office.entries.register_row import RegisterRow, wrap_row
 from daibiao.papers.binder.assembly import assemble_volume
 from daibiao.papers.binder.checklist import PROOF_NAMES, Item, parse_checklist
-from daibiao.papers.binder.evidence import Scope, find_thin_events, gather_evidence
+from daibiao.papers.binder.evidence import Scope, find_incomplete_events, gather_evidence
 from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.output import NothingToBind, write_record_sheet, write_volume
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
@@ -112,7 +112,7 @@ def test_only_what_took_place_in_the_year_is_evidence(town: Township) -> None:
         "没有记录",
         "没有指定台账，请另备材料",
     ]
-    assert [event.lacks for event in find_thin_events(scope, evidence)] == [
+    assert [event.lacks for event in find_incomplete_events(scope, evidence)] == [
         ("照片", "参加人员名单")
     ]
 

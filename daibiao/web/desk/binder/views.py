@@ -17,8 +17,8 @@ from daibiao.news.news_items import waiting_items
 from daibiao.ops.binding import VOLUME, BindingJob, start_binding
 from daibiao.papers.binder.evidence import (
     Scope,
-    count_struck_news,
-    find_thin_events,
+    count_withheld_news,
+    find_incomplete_events,
     gather_evidence,
     news_notes,
 )
@@ -71,7 +71,7 @@ def show_binder(request: HttpRequest) -> HttpResponse:
         "checklists": checklists,
         "evidence": evidence,
         "gaps": [found for found in evidence if found.gap],
-        "thin_events": find_thin_events(scope, evidence),
+        "thin_events": find_incomplete_events(scope, evidence),
         "naming_stories": find_naming_stories(scope, evidence) if desk.may_write else [],
         "binding": VOLUME.status(desk.town) if desk.may_write else None,
     }
@@ -79,7 +79,7 @@ def show_binder(request: HttpRequest) -> HttpResponse:
         context["waiting"] = waiting_items(desk.town).filter(year=desk.year).count()
         doubts = MaskingDoubts(desk.town, news_notes(scope, evidence))
         context |= {"doubts": doubts, "unread": len(doubts.unread)}
-        context["struck"] = count_struck_news(scope)
+        context["struck"] = count_withheld_news(scope)
     return render(request, "desk/binder/page.html", context)
 
 

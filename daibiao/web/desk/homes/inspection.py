@@ -19,7 +19,13 @@ from daibiao.papers.binder.books import BOOKS
 from daibiao.papers.binder.evidence import Scope
 from daibiao.papers.binder.findings import Action, Fact, State
 from daibiao.papers.binder.inspection import LOOK, Inspection, inspect_home
-from daibiao.papers.walls.editions import Stale, editions_in_use, find_stale, kind_of, printed_deeds
+from daibiao.papers.walls.editions import (
+    StaleBoard,
+    editions_in_use,
+    find_stale,
+    kind_of,
+    printed_deeds,
+)
 from daibiao.papers.walls.queries import is_private, open_homes
 from daibiao.papers.walls.wall import Walls
 from daibiao.records.homes.actions import check_home
@@ -57,7 +63,7 @@ class BoardLine:
     kind: BoardKind
     board: Board | None
     printed: BoardPrint | None
-    stale: Stale | None
+    stale: StaleBoard | None
     hangs: bool
 
     @property

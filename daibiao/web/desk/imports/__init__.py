@@ -1,1 +1,1 @@
-"""Pages that upload workbooks, preview an import and edit its plan."""
+"""Pages that upload workbooks, preview an import and correct how its sheets are read."""

@@ -26,7 +26,7 @@ def get_writable_desk(request: HttpRequest) -> tuple[Desk, Author]:
 
 
 def get_job(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Author]:
-    """As `get_job_for_grid`, but also queue a full preview if a file has been corrected."""
+    """Return what `get_job_for_grid` does; also queue a full preview if a file was corrected."""
     desk, job, by = get_job_for_grid(request, pk)
     check_corrected_upload(job=job, by=by)
     return desk, job, by

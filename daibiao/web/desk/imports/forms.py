@@ -39,7 +39,7 @@ class ImportUploadForm(forms.Form):
 
 
 class UnwrittenRowsForm(forms.Form):
-    """Import the unwritten rows of a year, by default the desk's, again, or `close` them."""
+    """The form to import a year's unwritten rows again, or to `close` them for good."""
 
     year = YearField(required=False, widget=forms.HiddenInput)
     close = PresenceField()
@@ -52,7 +52,7 @@ class OverwrittenForm(forms.Form):
 
 
 class SourcesForm(forms.Form):
-    """Reopen the workbook `source`, or `forget` the remembered answer with that key."""
+    """The form to reopen the imported workbook `source`, or to `forget` a remembered answer."""
 
     source = KeyField(required=False)
     forget = forms.CharField(required=False, strip=False, widget=forms.HiddenInput)

@@ -1,4 +1,4 @@
-"""What the grid says of a table above its cells: figures, decisive fields and open choices."""
+"""Prepare the statistics and open choices that the import preview shows above a sheet's cells."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

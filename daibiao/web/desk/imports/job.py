@@ -94,7 +94,7 @@ QUESTIONS_SHOWN = 40
 def find_uncountable_figures(
     town: Township, year: int, slugs: Collection[str]
 ) -> list[tuple[str, list[Figure]]]:
-    """Return (reason, figures) for the statistics that an unfilled column makes uncountable."""
+    """Return (reason, statistics) for those that cannot be counted because a column is unfilled."""
     figures = [f for f in FIGURES if f.source.register and f.source.register.slug in slugs]
     towns, period = Township.objects.filter(pk=town.pk), period_of(town, year)
     by_reason: dict[str, list[Figure]] = {}
@@ -173,17 +173,17 @@ def _questions_and_rows(
     _add_cuts(pending, pages)
     add_question_texts(pending)
     lines = overview.list_sheets(job, pages)
-    unknown = [one for line in lines if not line.is_left_out for one in line.pages if one.unsure]
+    unknown = [page for line in lines if not line.is_left_out for page in line.pages if page.unsure]
     guesses = overview.list_open_guesses(job, pages)
     return {
         "state": state,
         "page": page,
-        "tables": build_tables(rows[page.bounds], {one.pk: one for one in pages}, job),
-        "missing": [(one, record) for one in pages for record in one.missing],
-        "unknown": [one for one in unknown if not one.open_guesses],
-        "may_be_news": [one.pk for one in unknown if find_listed_file(desk, one)],
+        "tables": build_tables(rows[page.bounds], {sheet.pk: sheet for sheet in pages}, job),
+        "missing": [(page, record) for page in pages for record in page.missing],
+        "unknown": [page for page in unknown if not page.open_guesses],
+        "may_be_news": [page.pk for page in unknown if find_listed_file(desk, page)],
         "guesses": guesses,
-        "doubted": [guess["question"] for one, guess in guesses if one.unsure],
+        "doubted": [guess["question"] for page, guess in guesses if page.unsure],
         "table_answers": TABLE_ANSWERS,
         "assumptions": overview.list_assumptions(lines),
         "asked": pending[:QUESTIONS_SHOWN],
@@ -200,7 +200,7 @@ def _row_questions(job: ImportJob, sheets: Iterable[JobSheet]) -> list[JobQuesti
 
 
 def _add_cuts(pending: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
-    """Put the cell of the photograph beside each question about a sheet that was photographed."""
+    """Attach to each question about a photographed sheet the crop that shows its cell."""
     pictures = {(sheet.file, sheet.sheet): sheet for sheet in sheets if sheet.cuts}
     if pictures:
         for question in pending:
@@ -263,7 +263,7 @@ def commit_job(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def change_year(request: HttpRequest, pk: int) -> HttpResponse:
-    """Preview the files again as those of another year."""
+    """Change the year of an import job, and preview its files again."""
     _, job, by = get_job(request, pk)
     form = YearForm(request.POST)
     if form.is_valid():

@@ -1,4 +1,4 @@
-"""Take an unrecognised Word table for the masthead of a news item."""
+"""Treat an uploaded Word file whose table was not recognised as a news item instead."""
 
 from django.db import transaction
 from django.utils import timezone

@@ -1,4 +1,4 @@
-"""What the import's page says of an upload: its sheets, open guesses and assumptions."""
+"""Prepare the import preview's overview of an upload: its sheets, questions and assumptions."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
@@ -43,13 +43,13 @@ class SheetLine:
 
     @property
     def figures(self) -> list[dict[str, str]]:
-        """The year's main figures after writing, if the sheet feeds only one register."""
+        """The year's main statistics after the import, if the sheet fills only one register."""
         is_single = len({page.register for page in self.read}) == 1
         return self.read[0].shown_figures[:MAX_FIGURES] if is_single else []
 
     @property
     def event_kinds(self) -> list[tuple[str, int]]:
-        """The kinds of a log's rows, each with its number of rows."""
+        """The event types in an activity log, each with its number of rows."""
         rows = (row for page in self.pages for row in page.summary.get("event_kinds", ()))
         return Counter(kind for _, _, kind in rows).most_common()
 
@@ -62,7 +62,7 @@ class SheetLine:
 
 @dataclass(frozen=True)
 class NewsLine:
-    """A news item; `replies` are the user's so far."""
+    """A news item in the import preview, with the user's `replies` so far."""
 
     outcome: ItemOutcome
     replies: list[str]
@@ -73,12 +73,12 @@ class NewsLine:
 
     @property
     def open_choices(self) -> list[str]:
-        """The replies on offer; none once one is given and the next preview is on its way."""
+        """The replies that the user can pick; none once one of them has been given."""
         return [] if {*self.replies} & {*self.outcome.choices} else self.outcome.choices
 
 
 def list_sheets(job: ImportJob, pages: Iterable[JobSheet]) -> list[SheetLine]:
-    """Return a line for each worksheet that holds anything to read, in the order of the files."""
+    """Return an overview entry for each worksheet with anything to read, in file order."""
     lines: dict[tuple[str, str], SheetLine] = {}
     for page in pages:
         if page.register or page.why not in (EMPTY, EXPLAINED, CONTENTS):
@@ -92,7 +92,7 @@ def list_sheets(job: ImportJob, pages: Iterable[JobSheet]) -> list[SheetLine]:
 
 def list_news(job: ImportJob) -> dict[str, Any]:
     """Return the template context of the job's news items."""
-    lines = [NewsLine(one, replies_about(job, one.item)) for one in read_outcomes(job)]
+    lines = [NewsLine(outcome, replies_about(job, outcome.item)) for outcome in read_outcomes(job)]
     results = [line for line in lines if line.outcome.result]
     return {
         "news": lines,
@@ -123,7 +123,9 @@ def list_open_guesses(
     for page in pages:
         if [page.file, page.sheet] not in job.left_out:
             for guess in (
-                one for one in page.guesses if _is_asked(one) and one["question"] not in given
+                guess
+                for guess in page.guesses
+                if _is_asked(guess) and guess["question"] not in given
             ):
                 guesses.setdefault(guess["question"], (page, guess))
     return [*guesses.values()]

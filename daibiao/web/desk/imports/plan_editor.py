@@ -1,4 +1,4 @@
-"""The import's page with one sheet open: its cells, overlaid with how they are read."""
+"""The view that shows one sheet of an import, annotated with how it is read, and edits that."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -80,7 +80,7 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
         action = button.cleaned_data["do"]
         form = rejected[action] = FORMS[action](request.POST, auto_id=f"{action}-%s")
         rejected |= form.parts
-        press = _Press(
+        press = _Submission(
             job, reading, table, [] if number is None else _results(job, number, reading, table), by
         )
         if response := press.respond(request, form, page):
@@ -88,7 +88,7 @@ def edit_plan(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     if wrong := "".join(map(describe_errors, [button, *rejected.values()])):
         messages.error(request, wrong)
     context = _context(job, number, reading, table, page)
-    context |= _glance(job, context["results"], rejected.get("reading"))
+    context |= _summary_context(job, context["results"], rejected.get("reading"))
     context |= {
         "desk": desk,
         "sheet": opened,
@@ -113,13 +113,13 @@ def _requested_table(request: HttpRequest, opened: JobSheet) -> int:
 def _results(
     job: ImportJob, number: int | None, reading: SheetReading, table: int
 ) -> list[JobSheet]:
-    """Return a table's entries in preview `number`, one per register; for None, in the last."""
+    """Return a table's results by register in preview `number`; for None, in the last preview."""
     plan, shown = reading.plan, job.round if number is None else number
     return list(job.sheets.filter(round=shown, file=plan.file, sheet=plan.sheet, table=table))
 
 
 @dataclass
-class _Press:
+class _Submission:
     """One submitted form of the sheet editor; `pages` is empty while the preview is pending."""
 
     job: ImportJob
@@ -131,7 +131,7 @@ class _Press:
     def respond(
         self, request: HttpRequest, form: PlanChangeForm, page: Page
     ) -> HttpResponse | None:
-        """Return where to go next, or None with the errors on the form."""
+        """Apply the form and return the redirect; None if that left errors on the form."""
         place = self._run(form)
         if place is None:
             return None
@@ -201,17 +201,17 @@ def _replies_by_column(pages: list[JobSheet], plan: TablePlan) -> dict[str, str]
     return replies
 
 
-def _glance(
+def _summary_context(
     job: ImportJob, results: list[JobSheet], posted: PlanChangeForm | None
 ) -> dict[str, Any]:
     """Return the template context for the statistics and choices shown above a sheet's cells."""
     choices = list_choices(
         job, results, posted.replies if isinstance(posted, TableReadingForm) else {}
     )
-    summaries = [one.summary for one in results if one.summary]
+    summaries = [result.summary for result in results if result.summary]
     has_new_words = any(summary["new_marks"] for summary in summaries)
     return {
-        "pages": [describe_page(one) for one in results],
+        "pages": [describe_page(result) for result in results],
         "facts": [fact for summary in summaries for fact in summary.get("facts", ())],
         "choices": choices,
         "undecided": [choice.column for choice in choices if not choice.reply],
@@ -239,13 +239,13 @@ def _context(
 ) -> dict[str, Any]:
     """Return the sheet editor's template context; `number` is None while a preview is pending."""
     results = _results(job, number, reading, table)
-    summaries = [one.summary for one in results if one.summary and number is not None]
+    summaries = [result.summary for result in results if result.summary and number is not None]
     overlay = PlanOverlay(reading, table, summaries)
     sheet, plan, page.query = reading.plan, overlay.plan, f"table={table}"
     shown = job.round if number is None else number
     rows = list(overlay.rows(page.bounds))
     supplied = overlay.supply(rows)
-    above = [guess["question"] for one in results for guess in one.guesses]
+    above = [guess["question"] for result in results for guess in result.guesses]
     questions = job.questions.filter(round=shown, said="").exclude(mark__in=above)
     _add_results(questions, results, rows, by_row=not overlay.sideways)
     return {

@@ -1,4 +1,4 @@
-"""The forms of the import plan editor, named by the button `do`.
+"""The forms that change how a sheet is read; the pressed button `do` selects one.
 
 The page sends `TableReadingForm`, which is made of the forms of single changes.
 """
@@ -98,7 +98,7 @@ class PlanChangeForm(forms.Form):
     leave = PresenceField()
 
     def apply(self, editor: PlanEditor) -> None:
-        """Make the change of a valid form. Raises PlanError."""
+        """Apply this valid form's change to the sheet's reading plan. Raises PlanError."""
         raise NotImplementedError
 
     @property
@@ -110,7 +110,7 @@ class PlanChangeForm(forms.Form):
 
     @property
     def parts(self) -> dict[str, PlanChangeForm]:
-        """The forms of which this one is made, by the names that the page gives them."""
+        """The subforms of this form, by their names in the template."""
         return {}
 
 
@@ -157,7 +157,9 @@ class FrameForm(PlanChangeForm):
             "last_column": column_letter(plan.last_column - 1) if plan.last_column else "",
         }
         offered = (*USUAL_LAYOUTS, plan.layout)
-        self.fields["layout"].widget.choices = [one for one in LAYOUTS.items() if one[0] in offered]
+        self.fields["layout"].widget.choices = [
+            layout for layout in LAYOUTS.items() if layout[0] in offered
+        ]
         return self
 
     def apply(self, editor: PlanEditor) -> None:
@@ -214,7 +216,7 @@ class WordMeaningsForm(PlanChangeForm):
 
 
 class UsesForm(PlanChangeForm):
-    """What each column is read as."""
+    """The form that assigns each column of a table to a field or another use."""
 
     column = ListField(CellTextField(), required=False)
     use = ListField(CellTextField(strip=True), required=False)
@@ -249,7 +251,7 @@ class SwitchOffForm(PlanChangeForm):
 
 
 class ConstantForm(PlanChangeForm):
-    """A text for one field of every row, or of `rows`; an empty one removes it."""
+    """The form that sets a fixed value for a field in all rows or in `rows`; "" removes it."""
 
     field = forms.CharField(label="表里没写的栏目")
     text = CellTextField(label="填为", strip=True, max_length=MAX_TEXT)
@@ -448,6 +450,6 @@ FORMS: dict[str, type[PlanChangeForm]] = {
 
 
 class PlanButtonForm(forms.Form):
-    """The pressed button, cleaned to the key of its form in `FORMS`."""
+    """Validates the name of the pressed button as the key of a form in `FORMS`."""
 
     do = forms.ChoiceField(choices=[(name, name) for name in FORMS], widget=forms.HiddenInput)

@@ -1,4 +1,4 @@
-"""Paged preview rows, those needing attention first, in a fixed number of queries."""
+"""Page through an import preview's rows, those needing attention first, in a few queries."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -33,7 +33,7 @@ STATE_LABELS = {  # words, icon, class
 
 @dataclass
 class StateTally:
-    """Row counts by the state that the rows will have when written."""
+    """An import preview's row counts by what writing will do: new, changed, doubtful and so on."""
 
     counts: dict[str, int]
     voids: int = 0
@@ -153,7 +153,7 @@ def _questioned_or_changed_columns(sheet: JobSheet, rows: list[JobRow]) -> set[i
 
 
 def _visible_columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
-    """Return the questioned or changed columns, padded with the first others."""
+    """Return the indexes of the columns to show: questioned or changed ones, and a few more."""
     needed = _questioned_or_changed_columns(sheet, rows)
     rest = [i for i in range(len(sheet.columns)) if i not in needed]
     return sorted({*needed, *rest[: max(0, COLUMNS_SHOWN - len(needed))]})

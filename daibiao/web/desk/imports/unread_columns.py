@@ -1,4 +1,4 @@
-"""Sheets and columns that were not recognised. They are named in the grid, or left out."""
+"""The view that skips an unrecognised sheet, treats it as news, or opens it in the editor."""
 
 from django import forms
 from django.contrib import messages

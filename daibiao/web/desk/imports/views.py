@@ -97,7 +97,7 @@ class WrittenBatch:
 
 
 def summarise_batch(batch: ImportBatch) -> WrittenBatch:
-    """Summarise a batch's files, counts per register and undo deadline."""
+    """Return a finished import's files, counts per register and undo deadline, for the list."""
     summary: dict[str, Any] = batch.told or {}
     registers = [
         (slug, BY_SLUG[slug].name, counts.get("new", 0), counts.get("changed", 0))

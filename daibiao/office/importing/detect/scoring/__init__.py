@@ -1,1 +1,1 @@
-"""Score registers and columns by headings and cells. Start at `matching.py`."""
+"""Score which register a table is, and which field each column is. Start at `matching.py`."""

@@ -60,7 +60,7 @@ class _Claim:
     rank: float
 
     def order(self) -> tuple[bool, float, int]:
-        """Return the sort key, best first; 处理结果 precedes the less informative 是否化解."""
+        """Return the sort key, best first; yes/no columns and planned values rank lower."""
         is_yes_no = self.field.kind is Kind.CHOICE and self.heading.text.startswith("是否")
         # 应发金额 beside 实发金额 is not what was paid
         word, field_heading = self.heading.spellings[-1], self.field.heading
@@ -110,7 +110,7 @@ def _yields_to_exact(claim: _Claim, claims: Sequence[_Claim]) -> bool:
 
 
 def is_opposite_date(word: str, field: ImportField) -> bool:
-    """Whether a heading names an end date but the field is none: 终止日期 is not 任职日期."""
+    """Whether a heading names an end date while `field` is a date of another kind."""
     return (
         field.kind is Kind.DATE
         and bool(_mentions_ending(word))
@@ -250,7 +250,7 @@ def _claims(
 def _is_false_friend(
     heading: ColumnHeading, field: ImportField, weight: float, min_fit: float
 ) -> bool:
-    """Whether a heading resembles a field's name but means something else: 涉及人数, not money."""
+    """Whether a heading resembles a field's name but means something else."""
     word = heading.spellings[-1]
     signature = field.kind is Kind.PERSON and SIGNATURE.search(word)
     if min_fit and (signature or (field.kind in _NON_STATE_KINDS and word.endswith("状态"))):

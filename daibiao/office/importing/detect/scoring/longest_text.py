@@ -31,7 +31,7 @@ def is_date_or_equipment(match: RegisterMatch, heading: ColumnHeading) -> bool:
     return _WHEN.search(word) is not None or (word in EQUIPMENT and things > 1)
 
 
-def wordiest(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]:
+def longest_text_columns(headings: list[ColumnHeading], cells: Cells) -> list[ColumnHeading]:
     """Return the column with clearly the longest text, or else all, longest first."""
 
     def length(heading: ColumnHeading) -> float:
@@ -52,7 +52,7 @@ def subject_candidates(headings: list[ColumnHeading], cells: Cells) -> list[Colu
     """
     most = max((len(cells[h.column].cells) for h in headings), default=0)
     headings = [h for h in headings if len(cells[h.column].cells) * MIN_REPEATS > most]
-    longest = wordiest([h for h in headings if has_varied_text(cells[h.column])], cells)
+    longest = longest_text_columns([h for h in headings if has_varied_text(cells[h.column])], cells)
     return longest if len(longest) == 1 else [h for h in headings if _is_full(cells[h.column])]
 
 

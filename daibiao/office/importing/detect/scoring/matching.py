@@ -144,7 +144,7 @@ def _sole_register_for(headings: Sequence[ColumnHeading]) -> RegisterSchema | No
 
 
 def measure_contradiction(match: RegisterMatch, cells: dict[int, ColumnSample]) -> float:
-    """Return how far choice columns contradict the register: 走访慰问 is no training type."""
+    """Return a penalty for choice columns whose cells are not options in this register."""
     worst = 0.0
     for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
         sample = cells[match.columns[field.name]].texts if field.name in match.columns else None
@@ -251,9 +251,9 @@ def _infer_presidium(
 
 
 def _infer_homes(first: RegisterMatch, cells: dict[int, ColumnSample]) -> str:
-    """Return the hint 代表之家登记 if homes score best and each row names a different one.
+    """Return a title word for the register of homes if each row names another home, else "".
 
-    Otherwise return "".
+    Applies only if that register has the best score.
     """
     is_first = first.kind.slug == "homes" and "name" in first.columns
     names = [*map(str, cells[first.columns["name"]].cells)] if is_first else []
@@ -293,7 +293,7 @@ def _is_headcount_table(
 def _match_headcount_table(
     title: str, headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]]
 ) -> RegisterMatch | None:
-    """Match an attendance summary (签到汇总) as group counts or as a list of events."""
+    """Return the column mapping of an attendance summary: counts by group, or a list of events."""
     named = [BY_SLUG[slug] for slug in registers_named_by(title)]
     if len(named) != 1 or not named[0].is_roll:
         return None
@@ -310,7 +310,7 @@ def _match_headcount_table(
 def _match_monthly_visits(
     headings: Sequence[ColumnHeading], rows: Sequence[Sequence[Any]], title: str
 ) -> RegisterMatch | None:
-    """Match a table with a column for each month under a title about visits, or return None."""
+    """Return the column mapping of a table of visits with a column for each month, or None."""
     months = sum(bool(_MONTH_HEADING.match(heading.text.strip())) for heading in headings)
     if months < MIN_MONTH_COLUMNS or not registers_named_by(title) & _VISITED:
         return None

@@ -1,4 +1,4 @@
-"""Detect matrix tables, whose columns are entries themselves: events, deputies, items or homes."""
+"""Detect cross tables, whose column headings are events, deputies, equipment or homes."""
 
 import re
 from collections.abc import Sequence
@@ -181,7 +181,7 @@ def _detect_board_matrix(
 
 
 def _are_days(sample: ColumnSample, day: ImportField) -> bool:
-    """Whether the cells are days, or say that there is none: 未上墙."""
+    """Whether the cells are dates, or words saying that there is no date yet."""
     return (
         ColumnSample(cell for cell in sample.cells if parse_yes_no(str(cell)) is not False).fit(day)
         > 0.7
@@ -193,7 +193,7 @@ def _is_numeric(sample: ColumnSample) -> bool:
 
 
 def names_home_or_thing(heading: ColumnHeading) -> bool:
-    """Whether the heading names a home or equipment; 参加会议（次） names neither."""
+    """Whether the heading names a deputies' home or a piece of equipment."""
     return heading.spellings[-1] in EQUIPMENT or bool(_A_HOME.search(plain(heading.text)))
 
 
@@ -205,7 +205,7 @@ def _columns_fitting(
 
 
 def _are_counted(marked: list[ColumnHeading], cells: dict[int, ColumnSample]) -> bool:
-    """Whether the cells hold numbers, not ticks: 4 and 5 stand among 1 and 0."""
+    """Whether the `marked` columns hold counts, rather than 1 and 0 as check marks."""
     values = [raw for h in marked for raw in cells[h.column].cells]
     numbers = sum(isinstance(raw, int | float) and raw not in (0, 1) for raw in values)
     return numbers > MAX_STRAY_SHARE * len(values)
@@ -218,7 +218,7 @@ def _holds_equipment_values(match: RegisterMatch, cells: ColumnSample) -> bool:
 
 
 def _are_words(match: RegisterMatch, cells: ColumnSample) -> bool:
-    """Whether a column holds names, or no quantity, check mark or condition of equipment."""
+    """Whether a column holds names or other text that does not describe equipment."""
     things = (_holds_equipment_values(match, ColumnSample([cell])) for cell in cells.cells)
     return bool(cells.cells) and (cells.names_people or not any(things))
 

@@ -120,12 +120,12 @@ def _reassign_non_dates(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _are_ticks(sample: ColumnSample) -> bool:
-    """Whether the cells only say that it took place: 见, √ or 是, but not 满意."""
+    """Whether the cells only say that something took place, with a check mark or a yes."""
     return all(len(str(cell)) == 1 or parse_yes_no(str(cell)) is not None for cell in sample.cells)
 
 
 def _reassign_names(match: RegisterMatch, cells: Cells) -> None:
-    """Move names from a choice to a person field: 代表参加 with 韩雅娟 and 高永发."""
+    """Reassign a column of personal names from a choice field to the free person field."""
     for field in [f for f in match.kind.fields if f.kind in (Kind.CHOICE, Kind.YES_NO)]:
         current = match.headings.get(field.name)
         sample = cells[current.column] if current else None
@@ -136,7 +136,7 @@ def _reassign_names(match: RegisterMatch, cells: Cells) -> None:
             or not sample.names_people
         ):
             continue
-        people = [one for one in match.open if one.kind in (Kind.PERSON, Kind.PERSONS)]
+        people = [free for free in match.open if free.kind in (Kind.PERSON, Kind.PERSONS)]
         is_exact = current.spellings[-1] == field.heading
         if len(people) == 1 and not is_exact and sample.texts.fit(field) < 1 - MIN_FIT:
             match.free(field.name)

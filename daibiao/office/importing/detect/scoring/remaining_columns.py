@@ -30,7 +30,7 @@ MIN_MATCHING_SHARE = 0.9
 
 
 def assign_remaining(match: RegisterMatch, cells: Cells) -> None:
-    """Assign columns by the unit in a heading, or by cells that hold hours, lists or events."""
+    """Map leftover columns to fields by a heading's unit, or by cells of hours, lists or events."""
     for field in match.open:
         if field.kind is Kind.NUMBER:
             _assign_by_unit(match, cells, field)
@@ -109,7 +109,7 @@ def _assign_if_unique(
 
 
 def _assign_by_unit(match: RegisterMatch, cells: Cells, field: ImportField) -> None:
-    """Assign a column by a unit that only one field has: 发放读本（份）."""
+    """Map an unknown column to `field` if its heading has a unit that only this field uses."""
     columns = BY_CODE[match.kind.code].columns
     unit = BY_CODE[match.kind.code].column(field.name).unit
     if field.of_people or not unit or sum(column.unit == unit for column in columns) > 1:
@@ -121,7 +121,10 @@ def _assign_by_unit(match: RegisterMatch, cells: Cells, field: ImportField) -> N
 
 
 def _assign_reply(match: RegisterMatch, cells: Cells) -> None:
-    """Map sentences under 办理情况 to the reply text, if its date and class have columns."""
+    """Map a column of sentences on a matter's handling to the reply text.
+
+    Applies only if the reply's date and result class have their own columns.
+    """
     if not {"replied_on", "result_class"} <= match.columns.keys():
         return
     worded = []

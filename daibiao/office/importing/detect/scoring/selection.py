@@ -144,7 +144,7 @@ def _find_ties(near: list[RegisterMatch], first: RegisterMatch) -> list[Register
 
 
 def _is_named_in_headings(matched: RegisterMatch) -> bool:
-    """Whether a heading mentions the register, as 走访对象 does that of visits."""
+    """Whether a mapped column's heading mentions the register's subject."""
     return any(
         matched.kind.slug in registers_mentioned_in(h.text) for h in matched.headings.values()
     )
@@ -160,7 +160,7 @@ def _is_clear_winner(ranked: list[RegisterMatch]) -> bool:
 
 
 def _far_ahead(ranked: list[RegisterMatch], named: frozenset[str]) -> RegisterMatch | None:
-    """Return a weak but complete match that no other comes near, or None."""
+    """Return the best candidate if it is complete and far outscores all others, else None."""
     first, *others = ranked
     columns = [name for name in first.columns if not name.endswith("remark")]
     is_complete = len(columns) >= MIN_COLUMNS and not (

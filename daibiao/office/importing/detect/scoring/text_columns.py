@@ -9,7 +9,7 @@ from daibiao.lib import dates
 from daibiao.lib.cell_text import remove_spaces
 from daibiao.lib.date_tokens import DAY_IN_CELL
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.office.importing.detect.scoring.longest_text import wordiest
+from daibiao.office.importing.detect.scoring.longest_text import longest_text_columns
 from daibiao.office.importing.detect.scoring.matrices import names_home_or_thing
 from daibiao.office.importing.detect.scoring.misplaced_columns import Cells
 from daibiao.office.importing.layouts.columns.match import RegisterMatch
@@ -108,9 +108,7 @@ def assign_submission_date(match: RegisterMatch, cells: dict[int, ColumnSample])
 
 
 def is_date_column(heading: ColumnHeading, field: ImportField, sample: ColumnSample) -> bool:
-    """Whether the heading implies dates (圩日) and most cells can be dates. 6号 counts, since its
-    month may be given elsewhere.
-    """
+    """Whether a column can fill a date field: its heading names a time and most cells are days."""
     if field.kind is not Kind.DATE or not heading.spellings[-1].endswith(("日", "时间", "日期")):
         return False
     days = sum(bool(_DAY_OF_A_MONTH.fullmatch(str(cell).strip())) for cell in sample.cells)
@@ -165,7 +163,7 @@ def reassign_subject(match: RegisterMatch, cells: Cells) -> None:
     sample = cells[current.column]
     if not (sample.blank_count > len(sample.cells) or _looks_like_choice(match, sample)):
         return
-    candidates = wordiest(
+    candidates = longest_text_columns(
         [h for h in match.unknown_headings if _is_richer(cells[h.column], sample)], cells
     )
     if len(candidates) == 1:
@@ -268,7 +266,7 @@ def _is_yes_no_column(sample: ColumnSample) -> bool:
 
 
 def _answers_name_field(match: RegisterMatch, field: ImportField, sample: ColumnSample) -> bool:
-    """Whether yes/no cells repeat a distinctive word of the field's name: 闭会, not 建议."""
+    """Whether a column's yes/no answers repeat a distinctive word of the field's name."""
     answers = [parse_yes_no(cell) for cell in sample.texts.cells if len(cell) <= MAX_ANSWER_LENGTH]
     answer_count = len(answers) - answers.count(None)
     if not {True, False} <= {*answers} or answer_count < max(

@@ -13,8 +13,8 @@ from daibiao.office.importing.detect.scoring.heading_claims import is_opposite_d
 from daibiao.office.importing.detect.scoring.longest_text import (
     is_date_or_equipment,
     is_mostly_unique,
+    longest_text_columns,
     subject_candidates,
-    wordiest,
 )
 from daibiao.office.importing.detect.scoring.misplaced_columns import (
     Cells,
@@ -215,7 +215,7 @@ def _assign_by_similarity(match: RegisterMatch, cells: Cells) -> None:
 
 
 def _counts_others(heading: ColumnHeading, field: ImportField) -> bool:
-    """Whether a heading counts something other than this number field: 议题序号, 合计, 缺几人."""
+    """Whether a heading counts something other than this number field, or is a serial or total."""
     word = heading.spellings[-1]
     people = word.endswith(("人", "人数", "人次")) and not field.of_people
     other_time = is_due(word) is not is_due(field.heading)  # 应来人数
@@ -242,7 +242,9 @@ def _assign_subject(match: RegisterMatch, cells: Cells) -> None:
     others = [field for field in match.kind.fields if field is not title]
     candidates = [h for h in candidates if not any(h.spellings[-1] in f.words for f in others)]
     has_free_heading = any(_may_assign(match, heading, title) for heading in candidates)
-    chosen = named_like_register or ([] if has_free_heading else wordiest(candidates, cells))
+    chosen = named_like_register or (
+        [] if has_free_heading else longest_text_columns(candidates, cells)
+    )
     if len(chosen) == 1:
         match.find(title, chosen[0])
 

@@ -45,7 +45,7 @@ def _are_seats(sample: ColumnSample) -> bool:
 
 
 def has_exact_choice_words(match: RegisterMatch, sample: ColumnSample) -> bool:
-    """Whether every text cell is exactly an option of one unmapped choice field: 电话联系."""
+    """Whether every text cell is exactly an option of one unmapped choice field."""
     words = {plain_cell(cell) for cell in sample.texts.cells}
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
     return sample.has_enough and any(words <= choice_words(name).keys() for name in choices)

@@ -34,7 +34,7 @@ def add_title_values(
 
 
 def _parse_roll_title(title: str, town: str) -> dict[str, Any]:
-    """Return the event and presence that a title gives every row: 第五次会议代表请假登记."""
+    """Return the event, and any presence status, that an attendance list's title gives all rows."""
     bare = title.split(" ", maxsplit=1)[0]
     if roll := ROLL_WITH_EVENT.match(bare):  # 代表签到册：三夏农机服务视察
         return {"event__title": roll[2], "_signed": True}

@@ -56,7 +56,7 @@ class RegisterMatch:
         self.score += weight
 
     def find(self, field: ImportField, heading: ColumnHeading) -> None:
-        """Assign an unassigned column to a field as a guess from its cells."""
+        """Assign an unassigned column to a field, noting it as guessed from its cells."""
         self.assign(field, heading, CONTENT_WEIGHT)
         self.rest.remove(heading)
         self.guessed.append(field.name)

@@ -1,4 +1,4 @@
-"""The rules, named in a plan, that fill a field from somewhere other than its own cell."""
+"""The optional rules that fill a field from somewhere other than its own cell."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""Columns that say whether a step was taken, without its day: 是否答复, 交办状态."""
+"""Recognise yes/no columns that say whether a handling step was taken, without its date."""
 
 import re
 

@@ -119,7 +119,7 @@ def parse_surroundings(
 
 
 def _names_a_session(above: Sequence[Sequence[Any]]) -> bool:
-    """Whether a label gives the session of all rows: 会次：六次会议, but not 六次会议以来."""
+    """Whether a labelled value above the table names the congress session of all its rows."""
     pairs = (pair for row in above for pair in _label_value_pairs(row))
     return any(
         _SESSION_LABEL.search(label) and _A_SESSION.search(_BRACKETED.sub("", str(text)).strip())
@@ -143,7 +143,7 @@ def days_above(above: Sequence[Sequence[Any]], field: ImportField, year: int) ->
 
 
 def _is_signature_row(row: Sequence[Any]) -> bool:
-    """Whether it is the line under a table in which people sign: 审批人：… 发放日期：…."""
+    """Whether the row is the one below a table in which people sign and date it."""
     first = next((cell for cell in row if cell not in ("", None)), "")
     return isinstance(first, str) and bool(_LABEL.match(first.strip()))
 
@@ -366,7 +366,11 @@ def village_in(match: RegisterMatch, text: str, workbook: WorkbookContext) -> di
     """Return {field: village} if the text names one village and no column has it, else {}."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
-    named = [one for one in workbook.villages if one in text or _VILLAGE.sub("", one) in words]
+    named = [
+        village
+        for village in workbook.villages
+        if village in text or _VILLAGE.sub("", village) in words
+    ]
     return {fields[0]: named[0]} if len(fields) == 1 and len(named) == 1 else {}
 
 
@@ -382,7 +386,7 @@ def _person_from_tab(match: RegisterMatch, tab: str) -> dict[str, Any]:
 
 
 def _deputy_in_title(title: str, workbook: WorkbookContext) -> str:
-    """Return the deputy's name in 石盘村代表罗秀兰2025年走访记录, or ""."""
+    """Return the name of the deputy whom a table's title names, or ""."""
     bare = remove_spaces(title).removeprefix(workbook.town)
     village = next((name for name in workbook.villages if bare.startswith(name)), "")
     bare = bare.removeprefix(village)

@@ -1,4 +1,4 @@
-"""Expand codes that a workbook defines itself: 代表码 beside 姓名, or 性别码：1男，2女."""
+"""Replace the codes that a workbook defines itself, such as for deputies, by their names."""
 
 import re
 from collections import Counter
@@ -89,7 +89,7 @@ def expand_heading_keys(sheet: Sheet) -> Sheet:
 
 
 def _is_key(names: Names) -> bool:
-    """Whether number-word pairs are a code legend (1男 2女), counted from 0 or 1, not 1月至2月."""
+    """Whether number-word pairs are a legend of codes, numbered consecutively from 0 or 1."""
     is_counted = "1" in names and ("0" in names or "2" in names)
     return is_counted and all(
         word.isalpha() and word[0] not in "年月日季至到" for word in names.values()
@@ -97,7 +97,7 @@ def _is_key(names: Names) -> bool:
 
 
 def is_code_table(sheet: Sheet) -> bool:
-    """Whether the sheet only explains codes: 编码 over 村码, 村, 代表码 and 姓名."""
+    """Whether the sheet only lists codes beside the names that they stand for."""
     return bool(_CODE_SHEET_NAME.search(sheet.name)) and any(_find_code_tables(sheet))
 
 

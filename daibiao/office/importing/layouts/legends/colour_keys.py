@@ -1,4 +1,4 @@
-"""Read colour legends from a separate sheet, such as a green cell beside 办好了."""
+"""Read what cell colours mean from a legend on a separate sheet."""
 
 import itertools
 import re
@@ -17,7 +17,7 @@ _TRAILING_COMMENT = re.compile(r"[，,；;（(。].*$")
 
 
 class ColourKey(NamedTuple):
-    """The colour meanings for one subject, worded as a note in a table's title."""
+    """What the cell colours mean in tables about `subject`, worded as a note for their titles."""
 
     subject: str
     words: str

@@ -1,4 +1,4 @@
-"""Expand words that a note on the sheet defines: “结果”：成，办成了；释，办不了."""
+"""Replace the short words that a note on the sheet defines by their meanings."""
 
 import re
 from collections.abc import Iterator, Sequence

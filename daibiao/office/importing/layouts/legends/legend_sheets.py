@@ -1,4 +1,4 @@
-"""Read legend sheets: a heading such as 怎么处置, and below it 甲 beside 当场就答复清楚了."""
+"""Read sheets that only explain the symbols of other sheets, and replace those symbols."""
 
 import itertools
 import re
@@ -30,7 +30,7 @@ _QUALIFIED_HEADING = re.compile(r"(.+?)(?:的|[：:])(.{1,8})")
 
 
 class HeadingLegend(NamedTuple):
-    """What the signs under a heading mean; the heading may be worded otherwise in the tables."""
+    """The meaning of each symbol in one column; tables may word its `heading` differently."""
 
     heading: str
     words: dict[str, str]
@@ -112,7 +112,7 @@ def _fits(legend: HeadingLegend, heading: str, cells: set[str], tab: str) -> boo
 
 
 def _names_heading(legend: HeadingLegend, heading: str, tab: str) -> bool:
-    """Whether the legend names the heading: 活动的类 is 类 in the table 活动."""
+    """Whether a legend is for this column: it has the heading, perhaps after the sheet's name."""
     if plain(legend.heading) == plain(heading):
         return True
     qualified = _QUALIFIED_HEADING.fullmatch(remove_spaces(legend.heading))

@@ -1,4 +1,4 @@
-"""Expand what a sheet leaves short: abbreviations, bilingual cells, a missing corner heading."""
+"""Normalise a sheet's text: abbreviations, bilingual cells and an empty first heading."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -95,7 +95,7 @@ def _chinese_part(value: Any) -> Any:
 
 
 def fill_corner_heading(sheet: Sheet) -> Sheet:
-    """Return the sheet with 物品名称, 姓名 or 代表之家 in its empty first heading."""
+    """Return the sheet with its empty first heading filled in: item, person's name or home."""
     for at, row in enumerate(sheet.rows[:CORNER_SEARCH_ROWS]):
         filled = [cell for cell in row if cell not in ("", None)]
         if len(filled) < MIN_CELLS or row[0] not in ("", None) or len(filled) < len(row) - 1:

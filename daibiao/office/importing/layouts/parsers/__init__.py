@@ -1,1 +1,1 @@
-"""Line parsers for tables, matrices and forms, and the row rules that they apply."""
+"""Parse the rows of tables, cross tables and forms into records, applying the row rules."""

@@ -126,7 +126,7 @@ class MissingAmountCheck:
         self.field = columns[-1] if is_ledger and columns else ""
 
     def check(self, line: ImportLine, _: Sequence[Any]) -> None:
-        """Add a warning, unless a balance or another problem explains the row."""
+        """Add a warning to a row without an amount, unless a balance or a problem explains it."""
         for name in (*MONEY_FIELDS, _BALANCE):
             if name in line.values:
                 return

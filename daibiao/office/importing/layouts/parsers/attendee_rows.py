@@ -1,4 +1,4 @@
-"""Joins the rows of an event whose head count is written as one name to a row."""
+"""Merge the rows of an event that is listed once for each attendee."""
 
 from collections.abc import Iterable, Iterator
 

@@ -139,5 +139,5 @@ class ChunkReader:
 
 
 def is_marker(raw: Any) -> bool:
-    """Whether a cell may refer to another one, or is a formula error."""
+    """Whether a cell may be a ditto mark or another reference to a cell, or is a formula error."""
     return type(raw) is str and raw != "" and (may_be_ditto(raw) or raw[0] == "同" or raw in ERRORS)

@@ -101,7 +101,7 @@ class ColumnParser:
         return reading
 
     def learn(self, new: set[Any], chunk: Iterable[Any]) -> None:
-        """Parse and cache new cell values; those with a flaw are left to be parsed row by row."""
+        """Parse and cache the `new` cell values; problem cells are left to be parsed row by row."""
         if len(self.clean_values) + len(new) > MAX_WORDS:
             self.clean_values.clear()
             new = {*chunk}

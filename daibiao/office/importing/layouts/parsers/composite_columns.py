@@ -39,7 +39,7 @@ _CONCURRENT_POST = re.compile(r"兼|还是|还当|另外|同时|也是")
 
 
 def _names_a_deputy(text: str) -> bool:
-    """Whether the text has 代表 attached to a personal name (代表汤国富), unlike 代表接待日."""
+    """Whether the text has a personal name with the title "deputy" (代表) attached."""
     names = (name for found in _TITLED_NAME.findall(text) for name in read_names(found))
     return any(may_be_a_name(name.text) for name in names)
 
@@ -133,7 +133,7 @@ class CompositeColumns:
         return {*self.parts.parts, *self.parts.wholes, *(["leave"] if self.leave else [])}
 
     def add(self, line: ImportLine, row: Sequence[Any], section: Mapping[str, Any]) -> None:
-        """Set the line's fields that are spread over several cells of its row."""
+        """Set those fields of a parsed record whose value is spread over several cells."""
         for extra in self.active_rules:
             extra.add(line, row)
         if self.seat and "level" in line.values:

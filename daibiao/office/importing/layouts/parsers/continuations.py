@@ -1,4 +1,4 @@
-"""Joins a record that spans several rows: a report, and below it one row per opinion."""
+"""Join the rows of a record that continues below, with one more item in each row."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

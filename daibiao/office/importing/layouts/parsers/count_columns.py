@@ -1,4 +1,4 @@
-"""Find columns that only count what another column lists: 户数 beside the names."""
+"""Find columns that only count the entries of another column, and check those counts."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -25,7 +25,7 @@ Listed = tuple[str, str, int, Callable[[Any], ParsedCell]]  # field, heading, co
 
 @dataclass(frozen=True, slots=True)
 class CountColumn:
-    """A column that counts the names or items in another, the one that `listed` describes."""
+    """A column that counts the names or items in another column, which `listed` describes."""
 
     column: int
     heading: str
@@ -49,7 +49,7 @@ class CountColumn:
         )
 
     def _note_unnamed_households(self, line: ImportLine, row: Sequence[Any]) -> None:
-        """Add a notice for each entry that gives only a number of households: 沟底5户."""
+        """Add a notice for each entry that gives a number of households without their names."""
         name, heading, column, read = self.listed
         value = read(row[column]).value
         is_several = isinstance(value, tuple) and not hasattr(value, "text")

@@ -1,4 +1,4 @@
-"""Read a date and a choice from one cell when one of them has no column: 1月20日 满意."""
+"""Read a date and a choice from one cell, when one of the two fields has no column."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -57,7 +57,7 @@ class DatedWordsRule:
         return bool(self.open or self.answers)
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Set the line's date and choices from cells that hold both; skip ambiguous words."""
+        """Set a record's date and choices from cells that hold both; skip ambiguous words."""
         for field, place, reader in self.answers:
             raw = cell_at(row, place)
             if isinstance(raw, str) and (match := _DAY.search(raw)) and match[0] != raw.strip():

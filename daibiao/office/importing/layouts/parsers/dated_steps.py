@@ -1,4 +1,4 @@
-"""Read a step that has no date column from a column of words: 4月2日已答复 under 答复情况."""
+"""Read the date of a handling step from a status column, when the step has no date column."""
 
 import re
 from collections.abc import Sequence
@@ -59,7 +59,7 @@ class DatedStepRule:
         return bool(self.targets)
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Set each still empty step from the row's text; amid other words it is marked unsure."""
+        """Set each still empty step date from the row's text; amid other words it is unsure."""
         for heading, step in self.targets:
             raw = cell_at(row, heading.column)
             known = (*line.values, *line.facts.get(TICKED, ()), *(flaw.field for flaw in flaws))
@@ -91,7 +91,7 @@ class DatedStepRule:
 
 
 def _names_of(step: ImportField) -> set[str]:
-    """Return the words for the step itself: 答复 and 书面答复 for 答复时间."""
+    """Return the words that name a handling step, given the step's date field."""
     names = {_DATE_SUFFIX.sub("", word) for word in step.words}
     return {name for name in names if len(name) > 1}
 

@@ -51,14 +51,14 @@ _LEADING_PLACE = re.compile(
 
 
 class MediatorRule:
-    """Finds deputies among the mediators by their title: 赵有田（人大代表）、李二梅."""
+    """Finds the deputies among a dispute's mediators, by the title written with their names."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.column = match.columns.get(_MEDIATORS, -1)
         self.applies = self.column >= 0 and match.kind.field(_DEPUTIES) is not None
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Fill in the deputies if the line has none; they remain mediators too."""
+        """Fill in the record's deputies if it has none; they remain mediators too."""
         if line.values.get(_DEPUTIES) or self.column >= len(row):
             return
         names = (before or behind for before, behind in _A_DEPUTY.findall(str(row[self.column])))
@@ -67,7 +67,7 @@ class MediatorRule:
 
 
 class UnitRoleRule:
-    """Splits 水利站（主办）、财政所（协办） into a suggestion's lead and assisting offices."""
+    """Splits a cell that names both a suggestion's lead and assisting offices into two fields."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.applies = _LEAD_UNIT in match.columns and _ASSIST_UNIT not in match.columns
@@ -81,7 +81,7 @@ class UnitRoleRule:
 
 
 class MemberRoleRule:
-    """Reads a group's leaders from its member list if they have no column: 计缜清（组长）."""
+    """Reads a group's leaders from notes in its member list, if they have no column."""
 
     def __init__(self, match: RegisterMatch) -> None:
         role_columns = {_LEADER, _VICE} & match.columns.keys()
@@ -152,7 +152,7 @@ class HoursBesideDayRule:
 
 
 class PlaceInTitleRule:
-    """Reads the place from the title if it has no column: 在前窑村代表之家教果树剪枝."""
+    """Reads an event's place from the start of its title, if the place has no column."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.applies = _EVENT_TITLE in match.columns and not any(

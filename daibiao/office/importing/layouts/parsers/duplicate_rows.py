@@ -1,4 +1,4 @@
-"""Voids lines that are test entries, repeats of an earlier matter, or not an opinion."""
+"""Void the rows that are test entries, repeat an earlier matter, or state no opinion."""
 
 import re
 from dataclasses import dataclass, field
@@ -26,7 +26,7 @@ _TRIAL = re.compile(
 
 
 def is_no_opinion(raw: object) -> bool:
-    """Whether the text records a visitor without an opinion: 没提意见，来坐坐."""
+    """Whether the text says that a visitor raised no opinion."""
     return (
         isinstance(raw, str)
         and raw[:1] in _NEGATIONS
@@ -49,7 +49,7 @@ class RepeatRule:
         return True
 
     def mark(self, line: ImportLine) -> None:
-        """Void the record, with a notice, if it is a repeat, a test entry or 没提意见."""
+        """Void the record, with a notice, if it is a repeat, a test entry or states no opinion."""
         subject = as_text(line.values.get(self.title)).strip()
         if not subject or line.standing is not LineStanding.CONFIRMED:
             return

@@ -75,7 +75,7 @@ class GapCheck:
                     self.by_row.setdefault(at + 1, []).append(field.name)
 
     def check(self, line: ImportLine, _: Sequence[Any]) -> None:
-        """Add a notice for each gap in the line; the line is still written."""
+        """Add a notice for each unexpected blank in the row; its record is still written."""
         asked = {problem.field for problem in line.problems}
         for name in self.by_row.get(line.row, ()):
             if name not in line.values and name not in asked:

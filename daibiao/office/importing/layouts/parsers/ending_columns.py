@@ -1,4 +1,4 @@
-"""Read the columns and cells that end, void or reverse their row."""
+"""Read cells which say that a mandate has ended, a row is void or money was returned."""
 
 import re
 from collections.abc import Iterable
@@ -85,17 +85,17 @@ def _is_ended_state(heading: str, text: str) -> bool:
 
 
 def is_gone(raw: Any) -> bool:
-    """Whether the cell says that somebody has left: 2025年6月25日辞去代表 under 职务."""
+    """Whether the cell says that a person has left office."""
     if not isinstance(raw, str) or not _GONE.match(raw.strip()):
         return False
     return "ended" in remarks.parse_remark(raw).facts
 
 
 def is_void(raw: Any) -> bool:
-    """Whether the cell marks its whole row as void: 视察工作餐 作废."""
+    """Whether the cell declares its whole row void (作废)."""
     return isinstance(raw, str) and VOID in raw and bool(_VOID.search(raw))
 
 
 def was_returned(raw: Any) -> bool:
-    """Whether the cell says that money was given back: 没领，已退回 instead of a signature."""
+    """Whether the cell says that the money was given back."""
     return isinstance(raw, str) and bool(_RETURNED.search(raw))

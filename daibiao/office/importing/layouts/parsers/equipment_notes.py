@@ -1,4 +1,4 @@
-"""Reads an item's condition from a home's remark: 电脑10月损坏，尚未修好 beside a tick."""
+"""Read the condition of a piece of equipment from the remarks on its deputies' home."""
 
 import re
 from collections.abc import Iterable

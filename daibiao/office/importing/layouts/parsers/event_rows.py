@@ -1,4 +1,4 @@
-"""Row rules for events: the kind that a row of a mixed log names, and the deputies who came."""
+"""Row rules that infer an event's type from its title, and read who attended."""
 
 import re
 from collections.abc import Sequence

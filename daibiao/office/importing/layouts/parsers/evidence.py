@@ -1,4 +1,4 @@
-"""Collects what a line's remark, cell comments and unmapped columns say about its standing."""
+"""Collect the remarks and cell comments that may show a row to be void, cancelled or ended."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -118,7 +118,7 @@ class EvidenceCollector:
         return LineEvidence(remark, named, loose_remarks + loose)
 
     def _has_no_evidence(self, line: ImportLine, row: Sequence[Any]) -> bool:
-        """Whether the line has no remark and no text beside its date: the common case."""
+        """Whether the row has no remark and no text beside its date: the common case."""
         values = line.values
         if len(values) <= NAME_AND_REASON_CELLS and extract_lone_note(row):
             return False

@@ -100,7 +100,7 @@ def _blanks_of_other_records(
     for nth, (at, raw) in enumerate(body.cells(column.index)):
         if raw not in _EMPTY:
             is_filled = True
-        elif not (is_filled and has_key and all(one[nth] for one in repeats)):
+        elif not (is_filled and has_key and all(column_repeats[nth] for column_repeats in repeats)):
             is_filled = False
             own.add(at)
     return frozenset(own)

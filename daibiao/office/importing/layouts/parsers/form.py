@@ -36,7 +36,7 @@ class LabelledValue(NamedTuple):
 
 @dataclass
 class FilledForm:
-    """One filled form: label → value with its place, from row ``first`` to ``last``."""
+    """One filled form in the sheet rows `first` to `last`; `cells` has its labels and values."""
 
     first: int
     last: int
@@ -105,7 +105,7 @@ def _sole_text(row: Sequence[Any]) -> str:
 
 
 def _is_filled(record: FilledForm) -> bool:
-    """Whether it is a real form: several rows, enough known labels, a third of them filled."""
+    """Whether the cells make a real form: several rows, known labels, and a third filled in."""
     filled = sum(value not in ("", None) for _, _, value in record.cells)
     known = sum(is_known(heading.text) for heading, _, _ in record.cells)
     is_multirow = len({at for heading, at, _ in record.cells if heading.text != _REST}) > 1

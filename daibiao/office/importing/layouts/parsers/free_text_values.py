@@ -1,4 +1,4 @@
-"""Read counts and outcomes from free text in number and state columns: 代表28群众22."""
+"""Read counts and outcomes from free text written in number and status columns."""
 
 import re
 from collections.abc import Sequence
@@ -136,7 +136,7 @@ class NarrativeRule:
                 line.values.set(field.name, len(numbered_items.split(raw)), WHOLE_CELL)
 
     def _count_nil_and_single(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
-        """Count 没有提意见 as 0, and unparsed text in a column of sentences as 1."""
+        """Count words for "none" as 0 items, and unparsed text in a column of sentences as 1."""
         for flaw in [f for f in flaws if f.code == "counted_items" and says_none(f.note)]:
             line.values.set(flaw.field, 0, WHOLE_CELL)
             flaws.remove(flaw)
@@ -145,7 +145,7 @@ class NarrativeRule:
             line.values.set(flaw.field, 1, WHOLE_CELL)
 
     def _count_rare_names(self, line: ImportLine, flaws: list[ValueFlaw]) -> None:
-        """Count names in a column of names, however rare their surname: 及建旺."""
+        """Turn a list of names in a headcount column into their number, even with rare surnames."""
         for flaw in [f for f in flaws if f.code in _NO_NUMBER and f.field in self.named]:
             names = read_names(flaw.note)
             if names and all(is_named_like_them(name.text) for name in names):
@@ -155,7 +155,7 @@ class NarrativeRule:
     def _read_group_counts(
         self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]
     ) -> None:
-        """Read numbers by group out of one cell: 代表28群众22 gives both parts and their sum."""
+        """Read a headcount cell that gives numbers by group into those parts and their sum."""
         self._count_rare_names(line, flaws)
         for flaw in [flaw for flaw in flaws if flaw.code in _NO_NUMBER]:
             field, place = self.match.kind.field(flaw.field), self.match.columns.get(flaw.field)
@@ -183,7 +183,7 @@ class NarrativeRule:
 
     @staticmethod
     def _read_composition(line: ImportLine, flaws: list[ValueFlaw]) -> None:
-        """Read deputies and residents out of one cell; 代表8人、群众35人左右 is asked about."""
+        """Read the numbers of deputies and residents out of one cell; ask about rough numbers."""
         text = line.values.get("composition")
         if not isinstance(text, str):
             return

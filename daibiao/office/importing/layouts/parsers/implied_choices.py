@@ -1,4 +1,4 @@
-"""Infers a choice from another column's text: 不属受理范围 under 办理结果 implies the route."""
+"""Infer an empty choice field from the text of another column."""
 
 import re
 from collections.abc import Sequence
@@ -97,7 +97,11 @@ class ImpliedChoiceRule:
 
     @staticmethod
     def _keep_unit(line: ImportLine, row: Sequence[Any], route: ColumnHeading | None) -> None:
-        """水利站 is read as 镇级交办; without a column for the unit its name would be lost."""
+        """Keep for the remark an office's name that was written in the column of handling routes.
+
+        The cell is stored only as a route, so without a column for the office the name would be
+        lost.
+        """
         text = str(row[route.column]).strip() if route and route.column < len(row) else ""
         if route and names_unit(text):
             line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), f"{route.text}：{text}")

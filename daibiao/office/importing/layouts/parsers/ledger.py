@@ -123,7 +123,7 @@ class LedgerRule:
 def read_opening_balance(
     match: RegisterMatch, body: TableBody, year: int, unit: str
 ) -> Iterator[ImportLine]:
-    """Yield 上年结转：3200元 above a ledger as its first line, unless a row already has it."""
+    """Yield the opening balance written above a ledger as a record, unless a row has it."""
     income = match.kind.field(MONEY_FIELDS[0])
     if income is None or any(is_opening(match, row) for _, row in body.data()):
         return

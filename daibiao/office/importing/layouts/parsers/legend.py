@@ -1,4 +1,4 @@
-"""Parse the legend above or below a table: √出席 ○请假 ×缺席."""
+"""Parse the legend of symbols that stands above or below a table."""
 
 import re
 from collections.abc import Iterator

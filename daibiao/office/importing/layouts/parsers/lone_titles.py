@@ -118,4 +118,7 @@ def _is_worded_like(text: str, titles: Sequence[str], villages: Collection[str])
 
 
 def _begins_with_village(text: str, villages: Collection[str]) -> bool:
-    return any(text.startswith(one) and len(text) >= len(one) + ENDING_LENGTH for one in villages)
+    return any(
+        text.startswith(village) and len(text) >= len(village) + ENDING_LENGTH
+        for village in villages
+    )

@@ -1,4 +1,4 @@
-"""Parse a matrix: deputies or homes along one side, events or things along the other."""
+"""Parse a cross table: deputies or homes along one side, events or equipment along the other."""
 
 import datetime as dt
 import re
@@ -62,7 +62,7 @@ def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
     return raw, {}
 
 
-def split_renewal(line: ImportLine) -> Iterator[ImportLine]:
+def split_replacement(line: ImportLine) -> Iterator[ImportLine]:
     """Yield a wall board's record, and one for its replacement if it was renewed."""
     renewed_on, quantity = line.facts.pop(_RENEWED_ON, None), line.facts.pop(_QUANTITY, None)
     if quantity is not None:
@@ -98,7 +98,7 @@ class MatrixParser(TableParser):
             for side in sides:
                 line = self._cell_line(row_line, side)
                 if line is not None:
-                    yield from split_renewal(line) if self.holds_dates else (line,)
+                    yield from split_replacement(line) if self.holds_dates else (line,)
 
     @cached_property
     def register(self) -> Register:
@@ -193,7 +193,7 @@ class MatrixParser(TableParser):
 
     @cached_property
     def usual(self) -> dict[int, str]:
-        """The majority value of each entry column that is almost completely filled."""
+        """Return, by column index, the majority value of each almost completely filled column."""
         usual: dict[int, str] = {}
         for column in (heading.column for heading in self.match.rest):
             texts = [cells.as_text(raw) for _, raw in self.body.cells(column)]
@@ -204,7 +204,7 @@ class MatrixParser(TableParser):
         return usual
 
     def _read_cell(self, line: ImportLine, side: ColumnMeaning, raw: Any) -> ValueFlaw | None:
-        """Set the cell's value on the line; return its flaw (empty if fine), or None to skip it."""
+        """Set a cell's value on the record; return its problem (empty if none), or None to skip."""
         if self.register.is_roll:
             return self._read_presence(line, raw)
         text = cells.as_text(raw)
@@ -224,7 +224,7 @@ class MatrixParser(TableParser):
         return self._read_condition(line, text)
 
     def _read_board_date(self, line: ImportLine, raw: Any) -> ValueFlaw:
-        """Read when a board was put up and renewed: 2021.7.1，2024.3.26换新."""
+        """Read from a cell the dates when a wall board was put up and replaced."""
         day, more = parse_board_cell(raw)
         line.facts |= more
         crossed = self.match.kind.field(self.register.import_hints.matrix_field)

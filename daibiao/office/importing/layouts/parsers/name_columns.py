@@ -39,7 +39,7 @@ def _holds_names(body: TableBody, column: int) -> bool:
 
 
 def is_name_shaped(text: str) -> bool:
-    """Whether it is built like a name, whatever its surname: 海建设, 阿育木呷."""
+    """Whether the text has the form of a personal name, even with an unknown surname."""
     if may_be_a_name(text) or may_be_a_name(_A_SURNAME + text[1:]):
         return True
     return bool(_LONG.fullmatch(text)) and may_be_a_name(_A_SURNAME + text[-2:])

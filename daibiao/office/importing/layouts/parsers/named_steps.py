@@ -1,4 +1,4 @@
-"""Read the words for a matter's steps (在办, 已答复) in any column that says how far it is."""
+"""Read from status words which handling steps of a matter are done."""
 
 import re
 from collections.abc import Sequence
@@ -43,7 +43,9 @@ class NamedSteps:
         self.fields: dict[int, str] = {}  # by column
         if self.steps:
             names = (self.state, *(step.field for step in self.steps))
-            asked = ((one.column, find_named_step(match.kind, one)) for one in match.rest)
+            asked = (
+                (heading.column, find_named_step(match.kind, heading)) for heading in match.rest
+            )
             self.fields = {heading.column: "" for heading in states}
             self.fields |= {column: step.name for column, step in asked if step}
             self.fields |= {match.columns[name]: name for name in names if name in match.columns}

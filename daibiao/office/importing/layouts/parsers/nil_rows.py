@@ -1,4 +1,4 @@
-"""Finds rows that hold no record: nil returns, empty entries, offices in a list of people."""
+"""Find the rows that hold no record: "nothing to report", empty entries, offices among people."""
 
 import re
 

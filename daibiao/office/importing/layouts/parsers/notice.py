@@ -1,4 +1,4 @@
-"""A notice about how a whole table was read, attached to its first line."""
+"""A notice about how a whole table was read, shown on the table's first record."""
 
 from daibiao.office.parsing.lines import ImportLine
 
@@ -15,7 +15,7 @@ class TableNotice:
         return bool(self.words)
 
     def mark(self, line: ImportLine) -> None:
-        """Attach the notice to the first line, on every pass over the table."""
+        """Attach the notice to the table's first record, on every pass over the table."""
         if self.words and self.notice_row in (0, line.row):
             self.notice_row = line.row
             message = "；".join(self.words.values())

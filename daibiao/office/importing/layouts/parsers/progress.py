@@ -1,4 +1,4 @@
-"""Read a matter's progress from its remark or a dated state."""
+"""Infer how far a matter was handled from its remark or from a status with a date."""
 
 import re
 from collections import Counter, defaultdict
@@ -129,7 +129,7 @@ class ProgressRule:
         )
 
     def _suggest_done(self, flaws: list[ValueFlaw]) -> None:
-        """Suggest "done" for a unique phrase without 还没 or 正在, such as 镇里专项整治."""
+        """Suggest "done" for a unique, unknown status phrase without a word for "pending"."""
         field = self.state
         if not field:
             return

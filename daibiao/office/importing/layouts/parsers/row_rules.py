@@ -1,4 +1,4 @@
-"""Run the row rules, and fill in a line's missing date, year and end from its context."""
+"""Run the row rules on each parsed record, and infer its missing date, year and end date."""
 
 import datetime as dt
 import itertools
@@ -127,7 +127,7 @@ class RowYears:
 
 
 def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:
-    """Return 3月27、28日 as a span if the row calls the event continuous; else the days."""
+    """Return consecutive days as one span if the row calls the event continuous; else `days`."""
     if not days or not all(isinstance(day, dt.date) for day in days):
         return days
     consecutive = all(b - a == dt.timedelta(1) for a, b in itertools.pairwise(days))
@@ -141,10 +141,10 @@ class RowRule(Protocol):
 
     @property
     def applies(self) -> bool:
-        """Whether the rule can affect any line of the table."""
+        """Whether the rule can affect any row of the table."""
 
     def read(self, line: ImportLine, row: Sequence[Any], flaws: list[ValueFlaw]) -> None:
-        """Update the line and its flaws from the row."""
+        """Update the parsed record `line` and its parse problems from the row's cells."""
 
 
 class RowRules:
@@ -257,7 +257,7 @@ class RowRules:
             self._infer_date(line)
 
     def _is_likely_finished(self, flaws: list[ValueFlaw], row: Sequence[Any]) -> bool:
-        """Whether an unclear state still shows that the matter ended: 1月7日调解成功."""
+        """Whether a status cell that was not understood suggests that the matter has ended."""
         field = self.match.kind.field(self.state)
         asked = [flaw for flaw in flaws if flaw.field == self.state]
         if any(flaw.likely in self.over for flaw in asked) and find_day_in_cell(

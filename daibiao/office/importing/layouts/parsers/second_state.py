@@ -1,4 +1,4 @@
-"""Read a second status column for what the first leaves open: 处置状态 beside 化解方式."""
+"""Fill in from a second status column what the first one leaves open."""
 
 import re
 from collections.abc import Sequence
@@ -113,7 +113,7 @@ class SecondStateRule:
             flaws.append(ValueFlaw(step.name, "unreadable_date", text))
 
     def _read_undated_state(self, line: ImportLine, raw: Any) -> None:
-        """Set the status from a word written in place of a date: 在建 under 挂牌日期."""
+        """Set the record's status from a status word written in place of a date."""
         if self.stated and self.stated.choices and isinstance(raw, str):
             code = choice_words(self.stated.choices).get(remove_spaces(raw))
             if code in self.undated:

@@ -158,7 +158,7 @@ class SectionValues:
         return values
 
     def flaws_of(self, section: dict[str, Any]) -> list[ValueFlaw]:
-        """Return a flaw if the section's title was not understood."""
+        """Return a parse problem if the section's title was not understood."""
         words = section.get(UNKNOWN_TITLE)
         return [ValueFlaw(self.state, "unknown_word", words)] if words else []
 
@@ -168,7 +168,7 @@ class SectionValues:
         return f"{first.strip('（()）、.．')}、{more[0]}" if is_numbered else first
 
     def _stages(self) -> dict[int, str]:
-        """Return numbered titles that give a state, by row: 一、书面达成和解, 二、口头和好."""
+        """Return, by row, the numbered section titles if they seem to name statuses; else {}."""
         section_rows = [at for at, kind in self.body.kinds.items() if kind is RowKind.SECTION]
         texts = {at: remove_spaces(self._text(at)) for at in section_rows}
         parts = {at: _COUNT.sub("", _NUMBER.sub("", t)) for at, t in texts.items()}

@@ -1,4 +1,4 @@
-"""The rule for a cell that holds the numbers of several papers."""
+"""Recognise a cell that holds the serial numbers of several matters."""
 
 import re
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ NUMBERS = "numbers"  # key of a line's facts: all document numbers in its cell
 
 
 class SeveralNumbersRule:
-    """7、12 under 编号: two papers that are handled as one stand on one line."""
+    """Notes a row that lists several serial numbers, for matters that are handled together."""
 
     def __init__(self, match: RegisterMatch) -> None:
         numbered = BY_CODE[match.kind.code].auto_numbered

@@ -1,4 +1,4 @@
-"""Add up a number that is split over several columns: 上午 and 下午 under 来访选民."""
+"""Add up a number that is split over several columns, such as morning and afternoon."""
 
 import re
 from collections import Counter
@@ -106,13 +106,13 @@ class SummedParts:
 
 
 def _stage(heading: ColumnHeading) -> tuple[bool, bool]:
-    """Return (is planned, is not done): 计划, 已落实 and 未落实 must not be added up."""
+    """Return whether a heading is of a planned number, and whether of an unfinished one."""
     word = plain(heading.text)
     return is_due(word) or word.startswith("应"), word.startswith(_NOT_DONE)
 
 
 def _words_and_figures(headings: Sequence[ColumnHeading]) -> list[int]:
-    """Return the columns of one amount in words (大写) and figures (小写), not to be added up."""
+    """Return the indexes of columns that give one amount in words and in digits; never summed."""
     return [h.column for way in ("大写", "小写") for h in headings if way in h.text]
 
 

@@ -1,4 +1,4 @@
-"""Parse an ordinary table: one header, one line per row, and the notes between the rows."""
+"""Parse an ordinary table: one header, one record per row, and notes between the rows."""
 
 import dataclasses
 import re
@@ -209,7 +209,7 @@ class TableParser:
             "reversals": LedgerRule(self.match, self.body),
             "blank_is_no": ticked,
         }
-        self.markers = [one for name, one in markers.items() if one.applies and use(name)]
+        self.markers = [marker for name, marker in markers.items() if marker.applies and use(name)]
         notices = (carried, report_lone_cells(self.match, self.body))
         self.markers += [notice for notice in notices if notice.applies]
         self.blanks = ticked.usual if ticked in self.markers else {}
@@ -327,7 +327,7 @@ class TableParser:
         return self.total.checked(self.unchecked())
 
     def unchecked(self) -> Iterator[ImportLine]:
-        """Return the lines without comparing them with the table's totals."""
+        """Return the parsed records without comparing them with the table's written totals."""
         lines = self._lines()
         if self.joins_attendees:
             lines = self.attendee_rows.joined(lines)
@@ -401,7 +401,7 @@ class TableParser:
     def _read_cached_dates(
         self, line: ImportLine, section: dict[str, Any], flaws: list[ValueFlaw]
     ) -> bool:
-        """Replace the raw dates of a line; return False if its cells must be read one by one."""
+        """Parse a record's raw dates; return False if its cells must be read one by one."""
         if self.sheet.half_struck:
             return False
         for name in self.dated:
@@ -436,7 +436,7 @@ class TableParser:
         return ValueFlaw(name, reading.flaw, reading.note) if reading.flaw else None
 
     def _keep_words(self, line: ImportLine, column: ColumnParser, words: str) -> None:
-        """Keep unparsed text for the remark: 票决通过 under 到哪一步 is no percentage."""
+        """Keep a cell's unparsed text, under its field's heading, for the record's remark."""
         text = f"{column.field.heading}：{words}"
         line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), text)
 

@@ -1,4 +1,4 @@
-"""Facts about a whole table that are collected before its lines are parsed."""
+"""Classify a table's rows and give access to its columns, before the rows are parsed."""
 
 import datetime as dt
 import itertools
@@ -51,13 +51,13 @@ class TableBody:
         self._classify()
 
     def data(self) -> Iterator[tuple[int, Sequence[Any]]]:
-        """Every row of data with its number from 0."""
+        """Yield each data row with its index, counted from 0."""
         for at in range(self.start, self.end):
             if at not in self.kinds:
                 yield at, self.rows[at]
 
     def cells(self, index: int) -> Iterator[tuple[int, Any]]:
-        """One column of the rows of data; short rows give empty cells."""
+        """Yield each data row's index and its cell in one column; short rows give empty cells."""
         rows, kinds = self.rows, self.kinds
         for at in range(self.start, self.end):  # asked often: no generator stands between
             if at not in kinds:
@@ -128,7 +128,7 @@ class TableBody:
                 self.kinds[at] = kind
 
     def _find_chapters(self) -> None:
-        """一 beside a few words and nothing else heads the lines below it, which count 1.1, 1.2."""
+        """Classify as section titles the rows with only a chapter numeral (一) and a few words."""
         seq = self.header.seq
         numbers = {str(raw) for raw in self.column(seq)[:CHUNK_ROWS]} if seq is not None else set()
         chapters = {*filter(_A_CHAPTER.fullmatch, numbers)}
@@ -139,7 +139,7 @@ class TableBody:
                 self.kinds[at] = RowKind.SECTION
 
     def _keep_opening_balance(self) -> None:
-        """Treat a first row of 承前页 with only a balance as data: the opening balance."""
+        """Treat a first row that only carries a balance forward as data: the opening balance."""
         first = next((at for at in range(self.start, self.end) if any(self.rows[at])), -1)
         alone = first >= 0 and len(_numbers(self.rows[first])) == 1  # else it adds up a page
         if (
@@ -153,7 +153,7 @@ class TableBody:
             del self.kinds[first]
 
     def _mark_trailing_totals(self) -> None:
-        """Treat short rows below the last total as totals too: 可用合计, then 已报账."""
+        """Classify short rows with numbers below the last total as totals too."""
         sums = [at for at, kind in self.kinds.items() if kind in _SUMMED]
         below = range(max(sums, default=self.end) + 1, self.end)
         rest = [at for at in below if at not in self.kinds]
@@ -184,7 +184,7 @@ class TableBody:
         return at not in self.kinds
 
     def merged_down(self) -> set[int]:
-        """Columns in which cells are merged over several rows."""
+        """The indexes of the columns in which cells are merged over several rows."""
         return {c for r1, c, r2, c2 in self.sheet.merged if r2 > r1 >= self.start and c == c2}
 
     def leaves_blanks(self, index: int) -> bool:
@@ -273,7 +273,7 @@ def _numbers(row: Sequence[Any]) -> dict[int, float]:
 
 
 def _number(value: Any) -> float:
-    """A number, or the text of one: a .csv has nothing else."""
+    """Return a cell's number, also if it is written as text, as in a CSV file; else 0."""
     if isinstance(value, str) and _NUMBER_TEXT.fullmatch(value):
         return float(value.replace(",", ""))
     return value if isinstance(value, int | float) else 0

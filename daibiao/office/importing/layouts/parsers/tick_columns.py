@@ -1,4 +1,4 @@
-"""Read a choice from one ticked column per option: √ under 书面协议, 口头协议 or 未达成."""
+"""Read a choice field from check marks, where each option has its own column."""
 
 from collections.abc import Sequence
 from typing import Any

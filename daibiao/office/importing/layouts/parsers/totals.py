@@ -1,4 +1,4 @@
-"""Checks a table's own totals: 合计 below it, and （7条） after a section title."""
+"""Check the totals and section counts written in a table against the rows that were read."""
 
 import itertools
 import re
@@ -76,7 +76,7 @@ class TotalCheck:
         self.parts = dict(_section_counts(body))
 
     def checked(self, lines: Iterator[ImportLine]) -> Iterator[ImportLine]:
-        """Return the lines, with any differences reported on the last one."""
+        """Return the parsed records, with any wrong total reported on the last record."""
         return self._compared(lines) if self.totals or self.parts else lines
 
     def _compared(self, lines: Iterable[ImportLine]) -> Iterator[ImportLine]:

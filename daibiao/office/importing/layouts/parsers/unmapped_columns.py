@@ -142,7 +142,7 @@ def extract_state(note: str, *, only_asked: bool, has_state: bool = True) -> str
 
 
 def _state_from_checkbox(note: str) -> str:
-    """已移出名单：是 and 开成了吗：否, which an online sheet asks with boxes to tick."""
+    """Return the status implied by an unmapped "heading：yes/no" cell, such as not held; or ""."""
     heading, _, tick = note.partition("：")
     if (
         len(tick) <= MAX_TICK_LENGTH or _EXAMINED.search(heading)
@@ -170,7 +170,7 @@ def extract_cancellation(note: str) -> str:
 
 
 def extract_not_held(raw: Any) -> str:
-    """Return the phrase saying that an event was not held (没有开 in 封路，没有开), or ""."""
+    """Return the part of a cell which says that an event was not held, or ""."""
     match = _NOT_DONE.search(raw) if isinstance(raw, str) else None
     return match[1] if match else ""
 
@@ -184,20 +184,20 @@ def extract_postponement(raw: Any) -> str:
 
 
 def extract_lone_note(row: Sequence[Any]) -> str:
-    """Return a cancellation that is the only text beside a name: 机关组 | 去年底取消."""
+    """Return the row's note of cancellation if it is the only text beside a name, or ""."""
     filled = [cell for cell in row if cell not in ("", None)]
     alone = len(filled) == NAME_AND_REASON_CELLS < len(row) - 1 and isinstance(filled[-1], str)
     return filled[-1] if alone and remarks.parse_remark(filled[-1]).standing in _PUT_OFF else ""
 
 
 def was_not_opened(raw: Any) -> bool:
-    """Whether the cell says that an event was not held: 人数不足，未开会 or 视察（因雨取消）."""
+    """Whether the cell says that an event was not held."""
     return isinstance(raw, str) and bool(_NOT_OPENED.search(raw))
 
 
 @lru_cache(maxsize=4096)
 def parse_informal_remark(text: str) -> ParsedRemark:
-    """Parse a remark, also understanding colloquial words: 停电，没有上 and 推到明年一月."""
+    """Parse a remark, also understanding colloquial words for cancelled and postponed."""
     written = text
     for pattern, word in _INFORMAL_WORDS:
         written = pattern.sub(word, written)
@@ -206,7 +206,7 @@ def parse_informal_remark(text: str) -> ParsedRemark:
 
 
 def _few_words(body: TableBody, index: int) -> tuple[tuple[str, int], ...]:
-    """Return the words of a column with their counts, if they are few and short; else ()."""
+    """Return a column's distinct values with their counts if they are few and short; else ()."""
     counts = Counter(body.column(index))
     words = Counter[str]()
     if len(counts) <= MAX_FEW_WORDS + 1:  # beside the empty cell
@@ -217,7 +217,7 @@ def _few_words(body: TableBody, index: int) -> tuple[tuple[str, int], ...]:
 
 
 def says_failure(heading: str, word: str) -> bool:
-    """Whether a cell may say that the row's payment or event failed: 失败, 否 under 是否到账."""
+    """Whether a cell under this heading may say that the row's payment or event failed."""
     if _SUCCESS_HEADING.search(heading) and parse_yes_no(word) is False:
         return True
     return bool(_FAILED.search(word) or _NOT_CARRIED_OUT.search(word))

@@ -41,7 +41,7 @@ _DISSOLUTION = lazy_re(
 
 
 class WithdrawalRule:
-    """Reads 代表撤回 in place of a reply date, or 2023年3月撤销 in place of a group's area."""
+    """Reads a withdrawal or a group's dissolution written in the cell of another field."""
 
     def __init__(self, match: RegisterMatch) -> None:
         self.area = match.columns.get(_AREA, -1)

@@ -31,7 +31,7 @@ _STATED_COUNT = re.compile(
 
 
 class WrittenTexts:
-    """Keeps in a line's facts the text of cells from which only a count or choice is stored.
+    """Keeps with a parsed record the text of cells that are stored only as a count or choice.
 
     Unlike a row rule, it cannot be switched off.
     """

@@ -1,1 +1,1 @@
-"""Presets that turn unusual layouts into one row per record and one column per fact."""
+"""Built-in reshapings that give unusual tables one row per record and one column per value."""

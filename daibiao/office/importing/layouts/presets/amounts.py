@@ -1,4 +1,4 @@
-"""Presets for columns of money: income and expense, sums of payments, totals by unit."""
+"""Reshape columns of money: separate income from expense, and name totals by their unit."""
 
 import re
 from collections import Counter
@@ -82,7 +82,7 @@ def split_by_direction(sheet: Sheet, header: TableHeader, end: int) -> tuple[She
 
 
 def _is_direction_column(heading: ColumnHeading, rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether nearly all cells say only that money came or went: 收, 支, 上年留存."""
+    """Whether nearly all of a column's cells say only that money came in or went out."""
     if _DIRECTION.match(heading.spellings[-1]) or _DIRECTION.match(plain(heading.text)):
         return True
     words = []

@@ -1,4 +1,4 @@
-"""Join mutually exclusive columns (还没动, 正在弄, 弄好了) that hold √, a date or a reason."""
+"""Merge columns that each stand for one status option into a single status column."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -81,7 +81,7 @@ def state_heading_for(words: Sequence[str]) -> str:
 
 
 def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[ColumnHeading]) -> bool:
-    """Whether any column holds status words: 好了 1/17, 还在办, 办不成."""
+    """Whether any of the columns holds status words, with or without a date after them."""
     for heading in headings:
         cells = [row[heading.column] for row in rows[:SAMPLE_ROWS] if heading.column < len(row)]
         words = [_DAY_AFTER.sub("", cell) for cell in cells if isinstance(cell, str) and cell]

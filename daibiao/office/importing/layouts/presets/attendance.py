@@ -1,4 +1,4 @@
-"""Presets for lists of names and for columns that say who came."""
+"""Reshape the columns that say who attended, so that they give names or one status."""
 
 import re
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Presets that replace colours and letter codes by the words that the table gives for them."""
+"""Replace cell colours and letter codes by the meanings that the table's notes give them."""
 
 import re
 from collections import Counter
@@ -176,7 +176,7 @@ def expand_letter_codes(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sh
 
 
 def _legend_names_column(legend: str, headings: Sequence[ColumnHeading]) -> bool:
-    """Whether a legend of numbers names the one column that has them: 类型：1一般户."""
+    """Whether a legend of numeric codes mentions the heading of the one column that uses them."""
     label = _LABEL.match(remove_spaces(legend))
     return len(headings) == 1 and (
         label is None

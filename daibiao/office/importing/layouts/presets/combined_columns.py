@@ -1,4 +1,4 @@
-"""Presets that split a column which holds two facts."""
+"""Split columns that hold two values in each cell."""
 
 import re
 from collections.abc import Sequence
@@ -110,7 +110,7 @@ def _split_bracketed_heading(heading: ColumnHeading) -> list[str]:
 def _keep_numerator(
     sheet: Sheet, header: TableHeader, end: int, heading: ColumnHeading, text: str
 ) -> tuple[Sheet, TableHeader]:
-    """Reduce 2/3 under 已落实/总数 to 2; the total is counted from the items."""
+    """Return sheet and header with a column's fractions (done/total) cut to their numerators."""
     rows, column = list(sheet.rows), heading.column
     for at in range(header.row + header.height, min(end, len(rows))):
         cell = cell_at(rows[at], column)

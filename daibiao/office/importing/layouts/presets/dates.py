@@ -1,4 +1,4 @@
-"""Presets that complete dates: joined from parts, expanded, or taken from a meeting's name."""
+"""Complete a table's dates: join their parts, add the year, or take them from meeting names."""
 
 import re
 from collections.abc import Sequence

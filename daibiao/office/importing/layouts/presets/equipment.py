@@ -1,4 +1,4 @@
-"""Presets for equipment that is listed or counted by its condition."""
+"""Reshape tables that list equipment in one cell, or count it by its condition."""
 
 import itertools
 import re

@@ -1,4 +1,4 @@
-"""Split cells with labelled parts into columns: 组长：刘朝忠；副组长：何群英；组员：…."""
+"""Split cells that hold several "label：value" parts into a column for each label."""
 
 import re
 from collections.abc import Sequence
@@ -34,7 +34,7 @@ def split_labelled_cells(sheet: Sheet, header: TableHeader, end: int) -> tuple[S
 
 
 def unpad_labels(text: str) -> str:
-    """Remove the padding spaces inside labels: 组　长： → 组长：."""
+    """Return the text without the spaces that pad the characters of its labels."""
     return _WIDENED.sub(lambda label: remove_spaces(label[1]), text)
 
 

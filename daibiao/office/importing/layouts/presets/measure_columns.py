@@ -1,4 +1,4 @@
-"""A preset for measures that alternate with completion marks: 措施一, 落实否, 措施二, 落实否."""
+"""Merge alternating columns of measures and their completion into a list and a count."""
 
 import itertools
 import re
@@ -140,14 +140,14 @@ def _parse_marked_item(item: str) -> tuple[str, bool | None]:
 
 
 def _was_done(mark: str) -> bool | None:
-    """Return whether 已办, 办了, 未办 or 正在办 means done; None for any other text."""
+    """Return whether a short status word means done; None if it is no status word."""
     if _WAS_DONE.fullmatch(mark):
         return True
     return False if _IN_PROGRESS.fullmatch(mark) else parse_yes_no(mark)
 
 
 def _heading_matches(words: re.Pattern[str], heading: ColumnHeading) -> bool:
-    """Whether the heading has the words in one of its spellings: 咋帮 is 帮扶措施."""
+    """Whether the pattern `words` occurs in the heading or in one of its standard spellings."""
     return any(words.search(spelling) for spelling in (heading.text, *heading.spellings))
 
 

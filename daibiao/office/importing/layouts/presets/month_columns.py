@@ -1,4 +1,4 @@
-"""Presets for tables with one column per month."""
+"""Reshape a work plan with one column per month into planned date, status and completion date."""
 
 import datetime as dt
 import re

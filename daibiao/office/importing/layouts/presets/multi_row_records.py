@@ -1,4 +1,4 @@
-"""Presets that join the several rows of one record into a single row."""
+"""Join the several rows of one record into a single row."""
 
 import itertools
 import re

@@ -1,4 +1,4 @@
-"""Presets for numbered columns (议题一, 议题二) and for a column of serial numbers."""
+"""Join numbered columns into one list column, and recognise a column of serial numbers."""
 
 import itertools
 import re
@@ -113,7 +113,7 @@ def _opponents(headings: Sequence[ColumnHeading]) -> Iterator[tuple[str, list[Co
 
 
 def stem_and_number(heading: ColumnHeading) -> tuple[str, int | None]:
-    """The word and the number of a heading: 措施二 is 措施 and 2."""
+    """Return a numbered heading's word and number (措施二 → 措施, 2); ("", None) for others."""
     if nth := _NTH.fullmatch(plain(heading.text)):  # 第二个议题
         return nth[2], ordinal(nth[1])
     if sides := _SIDES.fullmatch(plain(heading.text)):  # 当事人甲

@@ -1,4 +1,4 @@
-"""Splits cells with several facts: 应到7人，实到6人 becomes two columns.
+"""Split cells whose sentences state several values into a column for each value.
 
 A clause that gives a number, date, person or kind moves to a column headed by the question that it
 answers. Clauses that no register needs stay in place. From a column that is stored as text, the
@@ -72,7 +72,7 @@ def split_clauses(
 def _question_synonyms(
     rows: Sequence[Sequence[Any]], column: int, asked: Collection[str]
 ) -> dict[str, str]:
-    """Map other wordings of a count to its heading in `asked`: 提3条 where most say 意见3条."""
+    """Map other wordings of a count in a column's sentences to that count's heading in `asked`."""
     texts = (row[column] for row in rows if column < len(row) and isinstance(row[column], str))
     per_cell = [{q for clause in clauses_of(text) for q, _ in clause.answers} for text in texts]
     others = {}

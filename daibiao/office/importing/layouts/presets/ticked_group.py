@@ -20,7 +20,7 @@ SAMPLE_ROWS = 200
 
 
 def join_ticked(sheet: Sheet, header: TableHeader, end: int) -> tuple[Sheet, TableHeader]:
-    """Join ticked columns under one heading into one that says which was ticked."""
+    """Merge the check-mark columns under one heading into a column naming the ticked one."""
     start = header.row + header.height
     for parent, same in itertools.groupby(header.headings, lambda heading: heading.parent):
         run = [*same]

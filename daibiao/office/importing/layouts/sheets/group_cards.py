@@ -1,4 +1,4 @@
-"""Parse groups laid out as cards: each group's name, with its members below it.
+"""Parse deputies' groups written as blocks: a group's name, then its leaders and members.
 
 第一小组（上塘、石灰冲）  组长：邓冬生  副组长：罗先贵, and below rows of nothing but names.
 """
@@ -76,7 +76,7 @@ class GroupCard:
             self.members.append(members)
 
     def line(self) -> list[str]:
-        """Return the card as a register row, without the leaders among the members."""
+        """Return the group as a table row, without the leaders among the members."""
         heads = {name.text for holders in self.offices.values() for name in read_names(holders)}
         others = [_without_leaders(members, heads) for members in self.members]
         offices = (self.offices.get(office, "") for office in ("组长", "副组长"))
@@ -84,7 +84,7 @@ class GroupCard:
 
 
 def _without_leaders(members: str, heads: set[str]) -> str:
-    """Return the member list without the leaders, whom 全组代表（含组长） repeats."""
+    """Return the text of a member list without the names in `heads`, the group's leaders."""
     names = read_names(members)
     others = [name for name in names if name.text not in heads]
     if len(others) == len(names):
@@ -93,7 +93,7 @@ def _without_leaders(members: str, heads: set[str]) -> str:
 
 
 def read_group_cards(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield a page of groups if the sheet has headerless blocks of a group name and members."""
+    """Yield the parsed groups if the sheet has headerless blocks of a group name and members."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
     is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
     is_single_card = (

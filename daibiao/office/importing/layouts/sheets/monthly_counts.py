@@ -1,4 +1,4 @@
-"""Visitor counts by home and month; if the day is known, each count is one reception."""
+"""Parse a grid of visitor counts by deputies' home and month into receptions."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -27,7 +27,7 @@ SAMPLE_ROWS = 60
 
 
 class _MonthCell(NamedTuple):
-    """One count with its position, place and month."""
+    """One visitor count in the grid, with its cell position, its home (`place`) and its month."""
 
     row: int
     column: int
@@ -37,7 +37,7 @@ class _MonthCell(NamedTuple):
 
 
 def read_monthly_counts(sheet: Sheet, workbook: WorkbookContext, tab: str) -> ImportPage | None:
-    """Return a page of receptions, one per cell of a grid of visitor counts by home and month.
+    """Return a reception record for each cell of a grid of visitor counts by home and month.
 
     Returns None for any other sheet, or if the reception dates are unclear.
     """

@@ -36,7 +36,7 @@ MAX_ROWS = 400
 
 
 def sideways_ranges(sheet: Sheet) -> Iterator[tuple[int, int]]:
-    """Yield the row ranges (from 0, end excluded) that look like tables on their side."""
+    """Yield the row ranges (from 0, end excluded) that look like transposed tables."""
     rows = _tidy(sheet.rows)
     return ((start, end) for start, end in stacked_ranges(rows) if _is_sideways(rows[start:end]))
 
@@ -83,7 +83,7 @@ def headers_of(upright: Sheet, offset: int, sheet: Sheet) -> list[TableHeader]:
 
 
 def _has_typed_rows(rows: Sequence[Sequence[object]]) -> bool:
-    """Whether one line holds nothing but days, and another nothing but numbers."""
+    """Whether one row holds nothing but dates, and another nothing but numbers."""
     row_values = [[value for value in row[1:] if value not in ("", None)] for row in rows]
     return any(all(map(is_date, values)) for values in row_values) and any(
         all(isinstance(value, int | float) for value in values) for values in row_values
@@ -174,7 +174,7 @@ def _transpose_with_titles(sheet: Sheet) -> tuple[Sheet, list[int], int]:
 
 
 def restore_addresses(line: ImportLine, offset: int) -> ImportLine:
-    """Give a line the original sheet's cell addresses; `offset` counts the title rows."""
+    """Give a transposed table's record its original cell addresses; `offset` counts title rows."""
     line.row -= offset
     line.cells = {name: cell_name(at + 1, line.row - 1) for name, at in line.columns.items()}
     for problem in line.problems:

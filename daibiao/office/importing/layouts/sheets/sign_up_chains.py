@@ -1,4 +1,4 @@
-"""Parse a sign-up chain (接龙) that was copied from a chat into a sheet."""
+"""Parse a numbered sign-up list (接龙) that was copied from a group chat into a sheet."""
 
 import re
 from collections.abc import Iterator
@@ -97,7 +97,7 @@ def _texts(sheet: Sheet) -> Iterator[tuple[int, str]]:
 
 
 def read_chain_sheet(sheet: Sheet, workbook: WorkbookContext) -> Iterator[ImportPage]:
-    """Yield pages of attendance and of the activity for a chat sign-up list (接龙), if any."""
+    """Yield the attendance and the activity parsed from a chat sign-up list (接龙), if any."""
     chain = chain_in(sheet)
     if chain is None:
         return

@@ -1,1 +1,1 @@
-"""Tables that feed a second register, and lines that hold several records or part of one."""
+"""Split or join parsed rows into records, and derive further registers' records from them."""

@@ -1,4 +1,4 @@
-"""Reads the equipment listed in a table of homes: 桌椅12套、电脑1台."""
+"""Read the equipment that a table of deputies' homes lists in its cells."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -37,8 +37,8 @@ MIN_LIST_SHARE = 0.5
 _LONGEST = max(map(len, EQUIPMENT))
 
 
-def with_furnishings(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
-    """Yield the page and, if it is a table of homes that lists equipment, a page of that."""
+def with_equipment(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
+    """Yield the parsed table and, if it lists the equipment of homes, those records too."""
     yield page
     homes = page.source
     if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, TableParser):
@@ -104,7 +104,7 @@ def _items_in_cell(
 
 
 def _parse_quantity(raw: Any) -> tuple[str, str]:
-    """Return (quantity, condition) for √, 2, 坏了, 没有, 订了1台，还没到 or 1（坏）."""
+    """Return (quantity, condition) for an equipment cell: a check mark, a number or words."""
     first, *more = re.split(r"[，,（(]", str(raw).strip("）) "))
     if ordered := _ORDERED.match(first):
         return "1", ordered[0]
@@ -116,7 +116,7 @@ def _parse_quantity(raw: Any) -> tuple[str, str]:
 
 
 def _as_shortage(raw: Any) -> Any:
-    """Reword a cell under 还缺什么 as 缺电脑 or 齐全."""
+    """Reword a cell of missing equipment so that it stands alone: "lacks …" or "complete"."""
     text = remove_spaces(str(raw))
     if not text or _NOTHING_LACKS.fullmatch(text):
         return "齐全"
@@ -124,14 +124,14 @@ def _as_shortage(raw: Any) -> Any:
 
 
 def _lacking(raw: Any) -> list[str]:
-    """Return the known items that a cell such as 缺电脑、书柜 names."""
+    """Return the known equipment that a cell names as missing."""
     lacks = _LACKS.fullmatch(str(raw))
     names = map(plain, re.split(r"[、，,和及]", lacks[1])) if lacks else ()
     return [name for name in names if name in EQUIPMENT]
 
 
 def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
-    """Return the standard items a home has according to 齐全 or 缺电脑; None for other text."""
+    """Return the standard items that a home has, from "complete" or "lacks …"; else None."""
     text = remove_spaces(str(raw))
     if not standard or not text:
         return None
@@ -144,8 +144,8 @@ def _by_standard(raw: Any, standard: Sequence[str]) -> list[str] | None:
 
 
 def parse_equipment(raw: Any) -> Iterator[tuple[str, str, str]]:
-    """Yield (name, quantity, condition): 电脑坏了，还没修 is one broken computer."""
-    for part in (one for some in _SEPARATOR.split(str(raw)) for one in _split_items(some)):
+    """Yield (name, quantity, condition) for each piece of equipment that a cell lists."""
+    for part in (item for some in _SEPARATOR.split(str(raw)) for item in _split_items(some)):
         text = remove_spaces(part)
         counted = _COUNTED.fullmatch(text)
         name = counted[1] if counted else _leading_item(text)
@@ -159,7 +159,7 @@ def parse_equipment(raw: Any) -> Iterator[tuple[str, str, str]]:
 
 
 def _split_items(text: str) -> list[str]:
-    """Split at spaces and commas before a known item: 桌椅 书柜，电脑坏了，还没修."""
+    """Split a list of equipment at each space or comma that comes before a known item."""
     items: list[str] = []
     for piece in _WEAK_SEPARATOR.split(text):
         if items and not _leading_item(piece):
@@ -194,7 +194,7 @@ def _is_list(raw: Any, standard: Sequence[str]) -> bool:
 
 @dataclass(frozen=True)
 class ReaddressedLines:
-    """The lines of a generated table, each with the address of its source cell."""
+    """Yields a generated table's records, each with the address of its original cell."""
 
     table: TableParser
     places: Sequence[tuple[int, int]]

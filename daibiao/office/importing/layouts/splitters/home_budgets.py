@@ -19,7 +19,7 @@ _HEADING = re.compile(
 
 
 def build_budget_page(page: ImportPage, matched: RegisterMatch) -> ImportPage | None:
-    """Return a page of yearly budgets from the column 活动经费 of a table of homes, or None."""
+    """Return the yearly budgets parsed from a table of homes with a budget column, or None."""
     homes = page.source
     if matched.kind.code != HOMES or matched.matrix or not isinstance(homes, TableParser):
         return None

@@ -1,4 +1,4 @@
-"""Split a cell that lists boards, equipment or payees into one line for each."""
+"""Split a row that lists several wall boards, items or payees into one record for each."""
 
 import datetime as dt
 import re
@@ -64,7 +64,7 @@ class BoardLines:
             for at, name in enumerate(names):
                 values = line.values.changed({"board": name, "quantity": 1}, WHOLE_CELL)
                 own = replace(line, values=values, problems=[] if at else line.problems)
-                yield from _split_renewal(own, what_changed, self.table.workbook.year)
+                yield from _split_replacement(own, what_changed, self.table.workbook.year)
 
     def _renewal_in(self, line: ImportLine) -> str:
         row: Sequence[Any] = self.table.sheet.rows[line.row - 1]
@@ -85,7 +85,7 @@ def _boards_in(text: str, counted: Any) -> Sequence[str]:
     return [text]
 
 
-def _split_renewal(line: ImportLine, what_changed: str, year: int) -> Iterator[ImportLine]:
+def _split_replacement(line: ImportLine, what_changed: str, year: int) -> Iterator[ImportLine]:
     """Yield a wall board's record, and its replacement if `what_changed` names and dates it.
 
     For example 取下旧的《代表学习制度》，换了新的.
@@ -104,7 +104,7 @@ def _split_renewal(line: ImportLine, what_changed: str, year: int) -> Iterator[I
 
 
 def split_boards(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with one record per wall board, where a cell lists several."""
+    """Return the parsed table with one record per wall board, where a cell lists several."""
     table = page.source
     if (
         match.kind.slug != BOARDS
@@ -122,7 +122,7 @@ def split_boards(page: ImportPage, match: RegisterMatch) -> ImportPage:
 
 
 def split_equipment(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with one line for each listed item."""
+    """Return the parsed table with one record for each listed piece of equipment."""
     table = page.source
     if (
         match.kind.code != EQUIPMENT_CODE
@@ -181,7 +181,7 @@ class PayeeLines:
 
 
 def split_payees(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with one line per payee, where a cell names several."""
+    """Return the parsed table with one record per payee, where a cell names several."""
     table = page.source
     is_paid = "deputy" in match.columns and match.kind.field("amount") and match.kind.field("rate")
     if is_paid and isinstance(table, TableParser):
@@ -204,7 +204,7 @@ def _split_line(line: ImportLine) -> Iterator[ImportLine]:
 
 
 def _without_unpaid(line: ImportLine, payees: tuple[Name, ...]) -> ImportLine:
-    """Return the line without the payee whom its remark names as unpaid."""
+    """Return the payment record without the payee whom its remark names as unpaid."""
     unpaid = _unpaid_name(line)
     if not unpaid:
         return line
@@ -241,7 +241,7 @@ def _share(line: ImportLine) -> dict[str, Any] | None:
 
 
 def split_deputies(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return a roster's page with one line per deputy, where a cell names several."""
+    """Return a parsed roster with one record per deputy, where a cell names several."""
     table = page.source
     if _DEPUTY in match.columns and isinstance(table, TableParser):
         cells = (raw for _, raw in table.body.cells(match.columns[_DEPUTY]))

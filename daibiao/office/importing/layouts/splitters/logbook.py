@@ -91,7 +91,7 @@ class OpenDays:
         return str(cell_at(row, column)).strip()
 
     def _count_visitors(self, line: ImportLine) -> int:
-        """How many came: 李桂英等3人 are three, 无人来访 is nobody."""
+        """Return how many visitors the row's speaker cell stands for; 0 if nobody came."""
         speaker = self._cell(line, self.speaker)
         number = _PARTY_SIZE.search(speaker)
         return (

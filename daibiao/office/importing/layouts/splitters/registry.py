@@ -1,4 +1,4 @@
-"""Apply the rules that split a table's lines into records, or join them."""
+"""Apply the rules that split a parsed row into several records, or join several into one."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -63,7 +63,7 @@ class SuccessorLines:
 
 
 def join_successors(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with by-election rows (补选) merged into the departures that they fill."""
+    """Return the parsed table with each by-election row merged into the departure it fills."""
     table = page.source
     if (
         match.kind.code != CHANGES

@@ -1,4 +1,4 @@
-"""Select the lines of a table that belong to one of several registers."""
+"""Select the parsed rows that belong to one of the several registers that a table fills."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -37,7 +37,7 @@ class NamedLines:
 
 @dataclass(frozen=True)
 class SelectedLines:
-    """The lines for which `test` gives `wanted`; can be iterated more than once."""
+    """Yields the parsed rows for which `test` gives `wanted`; can be iterated repeatedly."""
 
     lines: Iterable[ImportLine]
     test: Callable[[ImportLine], bool]

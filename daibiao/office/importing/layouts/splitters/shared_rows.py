@@ -1,4 +1,4 @@
-"""Keep what one register has read in a row out of the remark of another that shares the row.
+"""When a row fills two registers, keep each one's columns out of the other's remark.
 
 Each register protects its own columns: a secret speaker is hidden in an opinion, but would not be
 in the remark of a reception day.

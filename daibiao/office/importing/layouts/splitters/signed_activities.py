@@ -1,4 +1,4 @@
-"""Derives activities from a sign-in list that gives each one's kind."""
+"""Derive activity records from a sign-in list that has a column of activity types."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -29,7 +29,7 @@ MIN_KNOWN_SHARE = 0.8
 
 
 def with_activities(page: ImportPage, matched: RegisterMatch) -> Iterator[ImportPage]:
-    """Yield the page and, for a sign-in list with a type column, a page of its activities."""
+    """Yield the parsed table and, for a sign-in list with a type column, its activities too."""
     yield page
     roll = page.source
     known = {_TITLE, _DAY, "person"} <= matched.columns.keys() and not matched.matrix
@@ -85,7 +85,7 @@ def _collect_activities(
 
 @dataclass(frozen=True)
 class HeldActivities:
-    """The activities' lines, each with its date and the address of its first row."""
+    """Yields the activities of a sign-in list, each with its date and its first row's address."""
 
     table: TableParser
     places: list[tuple[Any, int, int]]

@@ -78,7 +78,7 @@ class PaymentLines:
 
 
 def split_payments(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with one payment per event or month column, if they add up to the total."""
+    """Return the parsed table with a payment per event or month, if these add up to the total."""
     table = page.source
     days = "paid_on" in match.columns or "amount" not in match.columns
     if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, TableParser):
@@ -112,7 +112,7 @@ def _days(rows: Sequence[Sequence[Any]], match: RegisterMatch) -> list[Any]:
 def _without_returned(
     paid: list[tuple[ColumnHeading, Any]], line: ImportLine
 ) -> list[tuple[ColumnHeading, Any]]:
-    """The payments without the one that a remark says was returned: 7月人代会补助本人退回."""
+    """Return the payments except the one that the row's remark says was given back."""
     remark = remove_spaces(str(line.values.get("remark") or ""))
     if not _RETURNED.search(remark):
         return paid
@@ -141,6 +141,6 @@ def _rate(line: ImportLine) -> Any:
 
 
 def _occasion(text: str) -> str:
-    """Return a heading without its date: 七次会议（2天，2月27日发） → 七次会议."""
+    """Return an event column's heading without its date."""
     without = _IN_BRACKETS.sub(lambda match: "" if _DAY.search(match[0]) else match[0], text)
     return _DAY.sub("", without)

@@ -80,7 +80,7 @@ class TimetableLines:
 
 
 def join_timetable(page: ImportPage, match: RegisterMatch) -> ImportPage:
-    """Return the page with a single line, if it is a timetable or tour under one date."""
+    """Return the parsed table as a single event, if it is a timetable or tour under one date."""
     table, register = page.source, BY_CODE[match.kind.code]
     happens = match.kind.slug in EVENT_REGISTERS and not register.is_roll and not match.matrix
     if not happens or not isinstance(table, TableParser) or register.day in match.columns:

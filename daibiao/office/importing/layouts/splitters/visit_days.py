@@ -47,7 +47,7 @@ _HEADINGS["deputy"] = "走访代表"
 def with_visits(
     page: ImportPage, match: RegisterMatch, workbook: WorkbookContext
 ) -> Iterator[ImportPage]:
-    """Yield the page, then any page of household visits read from its date columns.
+    """Yield the parsed table, then any household visits read from its date columns.
 
     If the table is itself one of visits, only the second is yielded.
     """
@@ -64,7 +64,7 @@ def with_visits(
 def build_visits_page(
     households: TableParser, matched: RegisterMatch, workbook: WorkbookContext
 ) -> ImportPage | None:
-    """Return a page with one visit per date in a household list's columns (1月, 走访), or None.
+    """Return a visit record for each date in a household list's visit columns, or None.
 
     A visit table without its own date column qualifies too.
     """
@@ -99,7 +99,7 @@ def build_visits_page(
 
 
 def _cell_reader(households: TableParser, times: Sequence[ColumnHeading]) -> Callable[[Any], Any]:
-    """Return a function that expands cells: under a month, 16电 is a call on the 16th."""
+    """Return a function that expands the shorthand for visits in the columns of months."""
     months = [heading for heading in times if _MONTH.match(heading.text.strip())]
     cells = [str(raw) for h in months for _, raw in households.body.cells(h.column) if raw]
     cells = [part for raw in cells for part in _BETWEEN.split(raw.strip())]  # 3、8
@@ -162,7 +162,7 @@ def _is_day(raw: Any, heading: ColumnHeading) -> bool:
 
 
 def _parse_mark(raw: Any) -> tuple[str, int] | None:
-    """Return (form, count): √ is one visit, 电 one call, 3 three visits; None for a date."""
+    """Return (form of visit, count) for a check mark, short word or number; None for a date."""
     if isinstance(raw, int | float):
         return ("", int(raw)) if raw == int(raw) and 0 <= raw < MAX_VISITS else None
     text = str(raw).strip()
@@ -177,7 +177,7 @@ def _parse_mark(raw: Any) -> tuple[str, int] | None:
 
 
 def _parse_visits(raw: Any, heading: ColumnHeading) -> Iterator[tuple[Any, str, str]]:
-    """Yield (date, form, count of unnamed households). 2.3电话 is a date and a form.
+    """Yield (date, form of visit, count as text) for each visit that a cell records.
 
     Under 3月, 8日、20日 are two dates and √ is one visit.
     """
@@ -205,14 +205,14 @@ def _value_text(line: ImportLine, name: str) -> str:
 
 
 def _name_with_note(value: Any) -> str:
-    """Return the name with its distinguishing note: 陈国华（上坂村）."""
+    """Return a person's name with the bracketed note that tells namesakes apart."""
     note = getattr(value, "note", "")
     return f"{value.text}（{note}）" if note else getattr(value, "text", as_text(value))
 
 
 @dataclass
 class VisitLines:
-    """The visits' lines, each with the address of its source cell."""
+    """Yields the derived visit records, each with the address of its source cell."""
 
     table: TableParser
     spots: list[tuple[int, int]]

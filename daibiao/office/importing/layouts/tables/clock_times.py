@@ -1,4 +1,4 @@
-"""Recognises columns of clock times: 时间 with 8:30—9:10 holds no date."""
+"""Recognise columns that hold times of day, which must not be read as dates."""
 
 import datetime as dt
 import re
@@ -26,7 +26,7 @@ def are_hours(cells: Sequence[Any]) -> bool:
 
 
 def hours_after_day(cell: str) -> str:
-    """Return the time that follows a date, or "": 6月10日上午 → 上午."""
+    """Return the time of day that follows the date in a cell, or ""."""
     text = _MIDNIGHT.sub("", cell)
     start = _START_OF_TIME.search(text)
     return text[start.start() :].strip(" ）)") if start else ""

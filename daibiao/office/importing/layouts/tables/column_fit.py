@@ -115,7 +115,7 @@ class ColumnSample:
 
     @cached_property
     def are_opposites(self) -> bool:
-        """Whether the cells are one word and its negation: 定上 and 没定上."""
+        """Whether the cells hold just one word and its negation."""
         return are_opposites({*self.cells, *self.denials})
 
     @cached_property
@@ -141,7 +141,7 @@ class ColumnSample:
 
     @cached_property
     def texts(self) -> ColumnSample:
-        """A sample of only the string cells."""
+        """A sample of only this column's text cells."""
         return ColumnSample(cell for cell in self.cells if isinstance(cell, str))
 
 
@@ -170,7 +170,7 @@ def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "")
 
 
 def _negates_heading(value: str, heading: str) -> bool:
-    """Whether the cell denies its heading's subject: 没有选举 under 选举事项."""
+    """Whether the cell says that there is none of what its heading names."""
     denied = _NONE_OF_IT.fullmatch(value.strip())
     return denied is not None and set(denied[1]) <= set(heading)
 

@@ -1,4 +1,4 @@
-"""The first rows of a table as text, for the page on which a user maps columns."""
+"""Give the first rows of a table as text, for the web page on which a user maps columns."""
 
 from typing import Any
 

@@ -121,7 +121,7 @@ def _first_block(cells: list[Any]) -> list[Any]:
 
 
 def _is_repeated_pair(cells: list[Any]) -> bool:
-    """Whether a table of two columns is printed side by side: 代表, 签到, 代表, 签到."""
+    """Whether a header row is the same two known headings repeated side by side."""
     pairs = {*zip(cells[::2], cells[1::2], strict=False)}
     return len(cells) > 3 and len(cells) % 2 == 0 and len(pairs) == 1 and all(map(is_known, cells))
 
@@ -204,7 +204,7 @@ def _known_bones() -> frozenset[str]:
 
 @lru_cache(maxsize=8192)
 def is_matrix_heading(text: str) -> bool:
-    """Whether the text may head a matrix column: a home, an item or an event."""
+    """Whether the text may head a cross table's column: a home, an item or an event."""
     lines = [line for line in text.strip().split("\n") if not _ONLY_A_DAY.fullmatch(line)]
     bare = plain("".join(lines))
     sentence = len(lines) > 1 or "；" in bare or "。" in bare
@@ -237,7 +237,7 @@ def read_header(rows: Sequence[Row], at: int) -> TableHeader:
 
 
 def _with_units(header: TableHeader, rows: Sequence[Row]) -> TableHeader:
-    """The header with the units (万元, 张) that stand in a line of their own below it."""
+    """Return the header with the units that stand in a row of their own below it."""
     at = header.row + header.height
     row = rows[at] if at < len(rows) else ()
     units = {i: text_of(v).strip("（）()") for i, v in enumerate(row) if v not in ("", None)}

@@ -1,4 +1,4 @@
-"""The rows of a sheet with what each of them is, for importers that name their own columns."""
+"""Classify a sheet's rows as header, data or total, for importers with their own columns."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field

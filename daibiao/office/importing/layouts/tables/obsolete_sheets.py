@@ -1,4 +1,4 @@
-"""Sheets whose name marks them as obsolete: 2022年分组（停用）."""
+"""Recognise sheets whose title or name says that they are no longer in use."""
 
 import re
 

@@ -45,7 +45,7 @@ def filter_by_town(sheet: Sheet, town: str) -> tuple[Sheet | None, str]:
         row if n < at or name == ours else []
         for n, (row, name) in enumerate(zip(sheet.rows, [""] * at + row_towns, strict=True))
     ]
-    merged = [one for one in sheet.merged if one[0] < at or rows[one[0]]]
+    merged = [area for area in sheet.merged if area[0] < at or rows[area[0]]]
     return replace(sheet, rows=rows, merged=merged), FILTERED_NOTE.format(len(towns), town)
 
 

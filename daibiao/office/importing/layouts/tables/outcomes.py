@@ -1,4 +1,4 @@
-"""Infers a matter's outcome from free text: 水管换了, 还在等配件, 不符合政策，跟他讲清楚了.
+"""Infer a matter's outcome from a free-text description of what was done.
 
 No word list can cover such sentences, so their function words decide.
 """
@@ -73,12 +73,12 @@ def is_open(code: str) -> bool:
 
 
 def is_only_a_verb(text: str) -> bool:
-    """Whether the text is just 已 and a verb that does not show completion: 已调减."""
+    """Whether the text is just "already" (已) and a verb that does not show completion."""
     return bool(_A_VERB.fullmatch(remove_spaces(text)))
 
 
 def is_refused(choices: str, text: str, read_as: str) -> bool:
-    """Whether text parsed as 当场答复 implies another outcome, such as "cannot be done"."""
+    """Whether text parsed as the option `read_as` implies another, such as "cannot be done"."""
     answered = match_choice_codes(choices, _WORDS_BY_OUTCOME["answered"][0])
     return answered == (read_as,) and infer_outcome(choices, text) not in (None, read_as)
 

@@ -41,6 +41,6 @@ class TableRegion:
 
     @property
     def has_content(self) -> bool:
-        """Whether the table has enough content that skipping it must be reported."""
+        """Whether the table holds so much that the user must be told if it is skipped."""
         filled = (sum(value not in ("", None) for value in row) for row in self.body)
         return sum(cells >= MIN_CELLS for cells in filled) >= MIN_ROWS

@@ -97,7 +97,7 @@ def _texts(sheet: Sheet) -> Iterator[tuple[Position, str]]:
 def _labels(
     printed: Collection[Position], forms: Collection[dict[Position, str]]
 ) -> Iterator[Position]:
-    """Yield the shared cells except the title and constant values: 周文生 beside 经办人."""
+    """Yield the cells that all copies share, except the title and values that never vary."""
     filled = {place for texts in forms for place in texts} - {*printed}
     for at in sorted({row for row, _ in printed}):
         columns = sorted(column for row, column in printed if row == at)

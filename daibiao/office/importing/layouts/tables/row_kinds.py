@@ -1,4 +1,4 @@
-"""Classify a table's rows as data or as one of the other lines that clerks put between them."""
+"""Classify a table's rows as data, or as totals, notes, signatures and the like."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -279,6 +279,6 @@ def _begins_marks(row: Sequence[Any]) -> bool:
 
 
 def ordinal(text: str) -> int | None:
-    """一 → 1, 12. → 12; None for anything else."""
+    """Return the value of a serial number in digits or Chinese numerals; None for other text."""
     bare = remove_spaces(text).strip(".、．号（）()第")
     return int(bare) if bare.isdigit() else to_chinese(bare)

@@ -1,4 +1,4 @@
-"""Parses a section row, which applies to the rows below: a village, a level, an event."""
+"""Parse a section title, which gives the rows below it a village, a level or an event."""
 
 import re
 from collections.abc import Sequence
@@ -91,7 +91,7 @@ def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
 
 
 def _is_dated_event(text: str) -> bool:
-    """Whether the text is a date and a name: 2025年3月20日 星期四 水稻育苗技术课."""
+    """Whether the text is a date followed by an event's name."""
     title, days = split_day(text)
     return bool(days and _DAY.match(text) and len(title) > MAX_FRAGMENT_LENGTH)
 
@@ -120,7 +120,7 @@ def _parse_clauses(kind: RegisterSchema, text: str, year: int) -> dict[str, Any]
 
 
 def _per_row_numbers(kind: RegisterSchema, clauses: Sequence[AnsweringClause]) -> dict[str, Any]:
-    """每个站所各发票49张: a number that holds for every row below."""
+    """Return, by field, the numbers that a section title states for each row below it."""
     answers = [pair for clause in clauses for pair in _first_answers(_EACH.sub("", clause.text))]
     fields = [field for field in kind.fields if field.kind is Kind.NUMBER]
     return {
@@ -136,7 +136,7 @@ def _first_answers(text: str) -> tuple[tuple[str, str], ...]:
 
 
 def _place_and_person(text: str, kind: RegisterSchema) -> dict[str, Any]:
-    """The village and the deputy that a section names: 茶花社区 毕美仙."""
+    """Return, by field, the village and the person that a section title names; else {}."""
     place, *names = text.split()
     villages = [field.name for field in kind.fields if field.kind is Kind.VILLAGE]
     people = [field.name for field in kind.fields if field.kind is Kind.PERSON]
@@ -179,7 +179,7 @@ def parse_event(text: str) -> dict[str, Any]:
 
 
 def split_day(text: str) -> tuple[str, tuple[PartialDate, ...]]:
-    """Split a text into its words and its date: 七次会议（1月12日） → 七次会议, (1月12日,)."""
+    """Return the text without its date, and the days that this date names."""
     text = with_whole_years(text.replace("元月", "1月"))
     match = _DAY.search(text)
     if not match:

@@ -1,4 +1,4 @@
-"""Move values that stand below their labels in a form (应到, 实到, 请假) beside those labels."""
+"""Move a form's values from below their labels to beside them."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,4 +1,4 @@
-"""The day or the month that a title, a tab or a label gives to every line below it."""
+"""Read the date or month that a title, a sheet name or a label gives all rows of a table."""
 
 import re
 from collections.abc import Sequence

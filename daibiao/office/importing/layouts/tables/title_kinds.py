@@ -1,4 +1,4 @@
-"""Choices that a title, tab, file name or section row makes for all the rows under it."""
+"""Read the choice values that a title, sheet name, file name or section gives all its rows."""
 
 import re
 from collections.abc import Container
@@ -102,7 +102,7 @@ def _nearness(kind: RegisterSchema, name: str, text: str) -> float:
 
 
 def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
-    """Return the values that a section title gives yes/no fields: 候选项目，没有通过."""
+    """Return, by field, the yes/no values that a section title states for its rows."""
     questions = {
         field.name: {_ASKS.sub("", word) for word in field.words}
         for field in kind.fields
@@ -123,7 +123,7 @@ def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
 
 
 def yes_no_in_title(kind: RegisterSchema, text: str) -> dict[str, bool]:
-    """Return the values that a title gives yes/no fields: 人代会票决的民生实事项目."""
+    """Return, by field, the yes/no values that a table's title states for all rows."""
     asked = {
         f.name: {_ASKS.sub("", w) for w in f.words} for f in kind.fields if f.kind is Kind.YES_NO
     }
@@ -148,7 +148,7 @@ def yes_no_in_title(kind: RegisterSchema, text: str) -> dict[str, bool]:
 def _only_names_register(
     kind: RegisterSchema, choices: str, code: str | None, words: set[str]
 ) -> bool:
-    """Whether the words only name the register: 走访登记 gives no kind of visit."""
+    """Whether a title's words only name the register, and so do not select the option `code`."""
     first = next(iter(choice_words(choices).values()))
     return code == first and any(word in title for title in kind.titles for word in words)
 

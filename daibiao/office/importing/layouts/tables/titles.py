@@ -99,7 +99,7 @@ def parse_title(
 
 
 def _home_of_a_file(kind: RegisterSchema, file_name: str, workbook: WorkbookContext) -> str:
-    """柳沟村人大代表之家制度上墙登记 is the file of one home."""
+    """Return the deputies' home that a file's name begins with, or ""."""
     bare = file_name.removeprefix(workbook.town)
     if not bare.startswith(workbook.villages) or not (
         place := _home_in_title(kind, bare, "", workbook)

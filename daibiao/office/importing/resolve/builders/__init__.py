@@ -1,4 +1,4 @@
-"""Builds the draft rows for a line.
+"""Build the unsaved database rows for a parsed row. Most registers need no special builder.
 
 Most registers need only their declaration. A builder is listed here where one line gives several
 rows, or creates something that other lines look up.

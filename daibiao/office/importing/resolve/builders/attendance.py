@@ -1,4 +1,4 @@
-"""Build attendance rows (G10) from a list of names or a leave list."""
+"""Build attendance records from a list of names or a list of those on leave."""
 
 from collections.abc import Iterator
 

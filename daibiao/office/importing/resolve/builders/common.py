@@ -1,4 +1,4 @@
-"""Helpers for all builders: turn a line's values into an unsaved model instance."""
+"""Helpers for all builders, which turn a parsed row's values into unsaved model instances."""
 
 import datetime as dt
 import re
@@ -184,7 +184,7 @@ def many_to_many_columns(slug: str) -> tuple[str, ...]:
 
 
 def build_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
-    """Return the line as an unsaved row of the township, with derived fields filled in."""
+    """Return an unsaved instance of `table` with the parsed values and its derived fields."""
     if (cached := resolved.made) is not None and not more and type(cached) is table:
         resolved.made = None  # whoever takes it may change it
         return cached
@@ -204,7 +204,7 @@ def build_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
 
 
 def build_linked_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
-    """Return `build_row` with the register's links to other rows resolved."""
+    """Return an unsaved instance as `build_row` does, with its foreign keys resolved."""
     row, register = build_row(resolved, table, **more), BY_SLUG[resolved.register]
     if connect := register.link_related or register.import_hints.link_related:
         connect(row, resolved.context)

@@ -1,4 +1,4 @@
-"""Build one draft row from one line, with the variations that single registers need."""
+"""Build one database row from one parsed row, with the variations that some registers need."""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Finds a line's event in other registers and earlier imports, or creates it."""
+"""Find a parsed row's event among those of other registers and earlier imports, or create it."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -445,7 +445,7 @@ def has_no_day(event: Event) -> bool:
 
 
 def _find_training_or_inspection(event_lookup: EventLookup, row: Event, kind: str) -> Event | None:
-    """The training or inspection of that day that has no activity yet."""
+    """Return that day's training or inspection which the activity `row` repeats, or None."""
     free = [
         event
         for event in event_lookup.on(row.held_on, EventKind(kind))

@@ -1,4 +1,4 @@
-"""Drafts that combine two registers, built after every line has been written."""
+"""Build the rows that combine two registers, once all of an import's other rows are written."""
 
 from django.db.models import Model
 

@@ -1,4 +1,4 @@
-"""Build deputy groups (G06) from one line per group or one line per member."""
+"""Build deputies' groups from a table with one row per group or one row per member."""
 
 import re
 from collections.abc import Iterator
@@ -75,7 +75,10 @@ def _roles(resolved: ResolvedLine) -> Iterator[dict[str, Any]]:
 
 
 def _part_of_members(resolved: ResolvedLine) -> Any:
-    """组长 may stand beside a name. In a title, it does not promote a list of members."""
+    """Return the role in their group of the members that a row lists.
+
+    A role written beside one name applies, but not one in a title over leaders and members.
+    """
     names_leaders = resolved.get("leader") or resolved.get("vice")
     if names_leaders and len(_persons(resolved.get("members"))) > 1:
         return GroupPart.MEMBER
@@ -83,7 +86,7 @@ def _part_of_members(resolved: ResolvedLine) -> Any:
 
 
 def _part_of(resolved: ResolvedLine, member: Person) -> Any:
-    """Return the member's role from the line or its section title: 第一小组（组长：赵有田）."""
+    """Return a member's role in the group, from the row or from its section title."""
     over = (
         part for name, part in COLUMNS[:2] if any(p is member for p in _persons(resolved.get(name)))
     )

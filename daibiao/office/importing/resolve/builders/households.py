@@ -1,7 +1,4 @@
-"""Build the rows of visits (G23), households (G24) and assistance plans (G25).
-
-One line of visits may name several households.
-"""
+"""Build household visits, households and assistance plans; one row may name several households."""
 
 import re
 from dataclasses import replace
@@ -43,7 +40,7 @@ def heads_of(value: Any) -> list[str]:
 
 
 def _placeholder_names(value: Any) -> list[str]:
-    """Names for households that are only counted: 康红琴、卢新才等8户 leaves six of them."""
+    """Return placeholder names for the households that a list counts but does not name."""
     names = value if _is_name_list(value) else (value,)
     last = names[-1] if names else None
     match = _AND_MORE.search(getattr(last, "note", ""))
@@ -57,7 +54,7 @@ def _is_name_list(value: Any) -> bool:
 
 
 def _expand_count(name: str) -> list[str]:
-    """Return a placeholder name for each household counted in the text: 沟底5户 gives five."""
+    """Return a placeholder name for each household, where the text gives only their number."""
     number = households_in(name)
     return [name] if number == 1 else [f"{name}之{i}" for i in range(1, number + 1)]
 
@@ -116,8 +113,12 @@ def _draft_household(resolved: ResolvedLine) -> tuple[Household, RowDraft]:
     known = resolved.context.household(head, village, resolved.get("deputy"))
     namesakes = resolved.context.household_namesakes[key]
     if len(namesakes) > 1 or resolved.taken:
-        free = [one for one in namesakes if resolved.context.uid(one) not in resolved.taken]
-        known = max(free, key=lambda one: _likeness(one, row), default=None)
+        free = [
+            namesake
+            for namesake in namesakes
+            if resolved.context.uid(namesake) not in resolved.taken
+        ]
+        known = max(free, key=lambda namesake: _likeness(namesake, row), default=None)
     if known is None and (pk := resolved.corrected(row)):
         known = resolved.context.households[key] = Household.objects.get(pk=pk)
     sheets = resolved.context.household_sheets
@@ -137,7 +138,7 @@ def _draft_household(resolved: ResolvedLine) -> tuple[Household, RowDraft]:
 
 
 def _give_village(resolved: ResolvedLine, key: tuple[str, int | None]) -> Household | None:
-    """Return the head's household that another sheet gave without a village, now under `key`."""
+    """Return the household that another sheet gave without a village, and re-key it to `key`."""
     context = resolved.context
     known = context.households.get((key[0], None))
     if known is None or context.household_sheets.get(id(known)) == resolved.source[:2]:
@@ -147,14 +148,14 @@ def _give_village(resolved: ResolvedLine, key: tuple[str, int | None]) -> Househ
 
 
 def _likeness(known: Household, row: Household) -> tuple[bool, int]:
-    """Rank a household among its namesakes by the values that it shares with a line."""
+    """Score a stored household by the values it shares with the row, to choose among namesakes."""
     stored = vars(known)
     equal = sum(stored[f.attname] == vars(row)[f.attname] for f in row._meta.concrete_fields)
     return known.standing == row.standing, equal
 
 
 def is_new(row: Household) -> bool:
-    """Whether this import has proposed the household: it is not written yet."""
+    """Whether the household is new in this import and not yet saved."""
     return row._state.adding
 
 

@@ -40,7 +40,7 @@ _MEETING = re.compile(r"会议|会$")
 
 @dataclass(slots=True)
 class RollCall:
-    """The attendance counted for one event; `first_line` is the first line that names it."""
+    """The attendance counted for one event; `first_line` is the first row that names the event."""
 
     event: Event
     first_line: Any

@@ -1,4 +1,4 @@
-"""Build the roster's persons and mandates (G01), one mandate for each level in the cell."""
+"""Build persons and their mandates from a roster, one mandate for each congress level named."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -60,7 +60,7 @@ def build_mandates(resolved: ResolvedLine) -> list[RowDraft]:
     if len(levels) > 1 and (denied := _NOT_DEPUTY.search(resolved.text("remark"))):
         levels = tuple(level for level in levels if level not in levels_in(denied[1]))
     seats = (_build_mandate(resolved, person, level) for level in levels)
-    mandates = [one for seat in seats for one in draft_seat(resolved, seat)]
+    mandates = [draft for seat in seats for draft in draft_seat(resolved, seat)]
     return [draft, *mandates, *_draft_group(resolved, person), *_draft_district(resolved, person)]
 
 
@@ -128,7 +128,7 @@ def _draft_person(resolved: ResolvedLine) -> tuple[Person, RowDraft]:
 
 
 def _is_seated(resolved: ResolvedLine, person: Person, level: str) -> bool:
-    """Whether another list gives the person's mandate at this level, so a remark repeats it."""
+    """Whether another table of the import already gives the person a mandate at this level."""
     if level in resolved.context.listed:
         return True
     seats = resolved.context.seats.values() if level == resolved.context.level else ()

@@ -1,4 +1,4 @@
-"""Place a roster line's seat among the seats that its deputy already has at that level."""
+"""Match a roster row's mandate with those that its deputy already has at that congress level."""
 
 from copy import copy
 from datetime import date

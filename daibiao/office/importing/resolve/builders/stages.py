@@ -1,4 +1,4 @@
-"""Merges a matter spread over several sheets: 征集, 票决 and 进度 of one project."""
+"""Merge the rows of one matter that several sheets list at different stages of its progress."""
 
 from collections import defaultdict
 from collections.abc import Iterable

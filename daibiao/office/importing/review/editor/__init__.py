@@ -1,1 +1,1 @@
-"""The plan editor: the changes that a user can make, and the sheet with its reading on it."""
+"""The editor in which a user sees how a sheet is read, and corrects that."""

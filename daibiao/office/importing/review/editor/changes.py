@@ -1,4 +1,4 @@
-"""The changes that a user can make to the plan of one table."""
+"""The changes that a user can make to how one table is read."""
 
 import re
 from collections import Counter
@@ -59,7 +59,7 @@ def parse_row_list(text: str) -> list[int]:
 
 @dataclass(frozen=True)
 class TableFrame:
-    """Where a table lies and which way it runs; the fields are those of `TablePlan`."""
+    """A table's cell range, header size and orientation; the fields are those of `TablePlan`."""
 
     layout: Layout
     first_row: int
@@ -70,7 +70,7 @@ class TableFrame:
 
 
 class PlanEditor:
-    """Changes a copy of a sheet's plan. `result` validates and returns it."""
+    """Edits a copy of the plan for reading a sheet; `result` validates and returns the copy."""
 
     def __init__(self, reading: SheetReading, table: int) -> None:
         self._reading = reading
@@ -111,7 +111,7 @@ class PlanEditor:
         self.table.status, self.table.reason = "skip", UNWANTED
 
     def reset(self) -> None:
-        """Drop every choice on the sheet, so that it is detected again."""
+        """Discard the user's choices for the sheet, so that its tables are detected again."""
         self.plan.tables, self.plan.edits, self.plan.disabled = [], [], []
 
     def add_table(self) -> None:
@@ -224,7 +224,7 @@ class PlanEditor:
         self.table.columns = [*(c for c in self.table.columns if c.name not in names), *combined]
 
     def set_unit(self, name: str, unit: Unit) -> None:
-        """Say in which unit a column's bare numbers are; "" leaves it to the heading."""
+        """Set the unit of a column's bare numbers; with "" the heading decides."""
         for column in self._with_repeats(name):
             column.unit = unit
 
@@ -238,9 +238,9 @@ class PlanEditor:
 
     def set_words(self, name: str, words: Mapping[str, str | None]) -> None:
         """Set what words of a column mean: "" for nothing, None to leave it to the parser."""
-        for one in self._with_repeats(name):
-            merged = {**one.words, **words}
-            one.words = {word: text for word, text in merged.items() if text is not None}
+        for column in self._with_repeats(name):
+            merged = {**column.words, **words}
+            column.words = {word: text for word, text in merged.items() if text is not None}
 
     def set_constant(self, field: str, text: str, rows: Collection[int] | None = None) -> None:
         """Set a fixed text for a field in `rows`: all rows if empty, the same as before if None.
@@ -256,7 +256,9 @@ class PlanEditor:
             self.table.constant_rows[field] = sorted(rows)
         elif rows is not None or not text:
             self.table.constant_rows.pop(field, None)
-            self.table.overrides = [one for one in self.table.overrides if one.field != field]
+            self.table.overrides = [
+                override for override in self.table.overrides if override.field != field
+            ]
         constants = self.table.constants | {field: text}
         self.table.constants = {name: value for name, value in constants.items() if value}
 
@@ -314,7 +316,10 @@ class PlanEditor:
         table.related = "related" in enabled
 
     def edit(self, edit: PlanEdit) -> None:
-        """Replace a cell (its original text restores it), or mark a row (again to unmark it)."""
+        """Replace a cell's text, or set a row to be skipped or read.
+
+        The cell's original text restores it, and the same setting again clears the row's.
+        """
         rows = self._reading.original.rows
         if not (0 < edit.row <= len(rows) and 0 < edit.column <= max(map(len, rows))):
             raise PlanError("表里没有这一格。")

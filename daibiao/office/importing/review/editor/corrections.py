@@ -1,4 +1,4 @@
-"""Turn the corrections of a questions workbook into the plans that the grid would have made."""
+"""Apply the corrections entered in a workbook of import questions to the sheets' reading plans."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -38,7 +38,7 @@ _UNITS: dict[str, Unit] = {"元": "元", "万元": "万元"}
 def with_corrections(
     request: ImportRequest, corrections: Sequence[ReadingCorrection]
 ) -> ImportRequest:
-    """Return the request with plans that hold the corrections. Raises PlanError."""
+    """Return the import request with the corrections in its reading plans. Raises PlanError."""
     if not corrections:
         return request
     files, plans = list(request.files), list(request.plans)
@@ -121,7 +121,9 @@ def _set_register(editor: PlanEditor, answer: str) -> None:
     if answer == USE_LABELS[IGNORE]:
         editor.skip()
         return
-    codes = {name: one.code for one in REGISTERS for name in (one.name, one.slug)}
+    codes = {
+        name: register.code for register in REGISTERS for name in (register.name, register.slug)
+    }
     if answer not in codes:
         raise PlanError(f"没有“{answer}”这本台账，名称见 daibiao registers。")
     editor.set_register(codes[answer])

@@ -1,4 +1,4 @@
-"""Count the cells that a rule or a preset changes, by reading the table without it."""
+"""Count the cells that a row rule or a reshaping changes, by reading the table without it."""
 
 from contextlib import suppress
 from dataclasses import replace

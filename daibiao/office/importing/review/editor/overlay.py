@@ -1,4 +1,4 @@
-"""The original grid of a sheet with one table's reading laid over it."""
+"""Prepare a sheet's original cells for display, annotated with how one of its tables is read."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -144,7 +144,7 @@ class ColumnView:
 
     @property
     def needs_a_look(self) -> bool:
-        """Whether a word's meaning is in question or user-set, or is new and unlike the word."""
+        """Whether the meaning of one of its values is in question, set by a user, or new."""
         return any(
             word.is_open or word.chosen is not None or (word.is_new and not word.is_plain)
             for word in self.words
@@ -310,7 +310,7 @@ class PlanOverlay:
 
     @cached_property
     def alternatives(self) -> list[tuple[TablePlan, str, int]]:
-        """The next best plans, each with its register's name and the number of columns read."""
+        """The next best ways to read the table, each with its register and number of columns."""
         with suppress(*PARSER_ERRORS):  # a suggestion must not cost the user the editor
             plans = rank_alternatives(self.reading.source, self.plan)
             return [(p, BY_CODE[p.register or ""].name, mapped_columns(p)) for p in plans]
@@ -353,9 +353,9 @@ class PlanOverlay:
     @property
     def reshapings(self) -> list[PlanSwitch]:
         """The applied reshapings that are not already shown beside a column."""
-        beside = {one.name for view in self.columns.values() for one in view.reshapings}
+        beside = {switch.name for view in self.columns.values() for switch in view.reshapings}
         names = (REWRITE_LABELS | PRESET_LABELS).keys() - beside
-        return [one for one in self.switches if one.is_on and one.name in names]
+        return [switch for switch in self.switches if switch.is_on and switch.name in names]
 
     def _add_states(self, view: ColumnView) -> None:
         """Fill in a column's status words, and any use of it by a sum or a second register."""
@@ -363,7 +363,9 @@ class PlanOverlay:
         own = register_schema(self.plan.register or "").field(plan.use)
         view.is_money = own is not None and own.kind is Kind.MONEY
         if plan.use == EXTRA:
-            main = (c for one in self._summaries if one["is_main"] for c in one["columns"])
+            main = (
+                c for summary in self._summaries if summary["is_main"] for c in summary["columns"]
+            )
             labels = (c["label"] for c in main if (c["name"], c["use"]) == (plan.name, EXTRA))
             label = next(labels, USE_LABELS[REMARK])
             view.idle_use = "" if label == USE_LABELS[EXTRA] else label
@@ -404,7 +406,11 @@ class PlanOverlay:
     def other_counted(self) -> list[str]:
         """A phrase for each number column added to a sum, or read as a field of another name."""
         schema = register_schema(self.plan.register or "") if self.columns else None
-        named = {one["field"] for summary in self._summaries for one in summary["fields"]}
+        named = {
+            field_summary["field"]
+            for summary in self._summaries
+            for field_summary in summary["fields"]
+        }
         texts = []
         for view in self.columns.values():
             column = view.plan
@@ -426,7 +432,7 @@ class PlanOverlay:
 
     @property
     def uncounted(self) -> list[str]:
-        """The names of the filled columns that no field takes."""
+        """The names of the non-empty columns that are assigned to no field."""
         views = (view for view in self.columns.values() if view.is_uncounted and view.samples)
         return [v.plan.name for v in views if not v.plan.block and plain(v.plan.name) not in SEQ]
 
@@ -473,7 +479,7 @@ class PlanOverlay:
 
     @cached_property
     def _in_forms(self) -> dict[tuple[int, int], ColumnView | None]:
-        """By row number and column index, the column that a value of a form went into."""
+        """By row number and column index, the table column that each form value was put in."""
         if self.shaped is None:
             return {}
         index = {plain(h.text): h.column for h in self.shaped.before_presets.headings}
@@ -485,7 +491,7 @@ class PlanOverlay:
 
     @property
     def derived(self) -> list[ColumnView]:
-        """The columns that reshaping made."""
+        """The columns that were added by reshaping the table."""
         return [view for at, view in self.columns.items() if at not in self._in_sheet]
 
     @cached_property

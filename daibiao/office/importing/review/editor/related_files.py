@@ -1,4 +1,4 @@
-"""Which other files of an upload a corrected file needs for a preview of its own."""
+"""Find the other uploaded files that are needed to preview one corrected file."""
 
 from collections.abc import Collection
 

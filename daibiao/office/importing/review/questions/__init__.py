@@ -1,1 +1,1 @@
-"""The questions of an import: one for each word, column or table, however many rows ask it."""
+"""Present an import's questions: one for each value, column or table, however many rows ask."""

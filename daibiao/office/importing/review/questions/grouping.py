@@ -1,4 +1,4 @@
-"""One question for each word or column, however many rows ask it."""
+"""Group the rows of an import that raise the same question."""
 
 from collections import Counter
 from collections.abc import Iterator

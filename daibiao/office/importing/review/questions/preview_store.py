@@ -67,14 +67,16 @@ class PreviewRecorder:
         self._questions = GroupedQuestions()
 
     def __call__(
-        self, piece: PageState, lines: Sequence[ExaminedLine], states: Sequence[RowState]
+        self, page_state: PageState, lines: Sequence[ExaminedLine], states: Sequence[RowState]
     ) -> None:
         self.reporter.done += len(lines)
-        self.reporter.report_status(f"核对 {piece.file} {piece.page.sheet}")
-        if piece.workbook_id is not None or not self._is_stored(piece.file):
+        self.reporter.report_status(f"核对 {page_state.file} {page_state.page.sheet}")
+        if page_state.workbook_id is not None or not self._is_stored(page_state.file):
             return
-        self._collect_questions(piece, lines)
-        sheet = self._get_or_create_sheet(piece.file, piece.verdict, dict(piece.page.headings))
+        self._collect_questions(page_state, lines)
+        sheet = self._get_or_create_sheet(
+            page_state.file, page_state.verdict, dict(page_state.page.headings)
+        )
         rows = [
             self._build_row(sheet, examined, state)
             for examined, state in zip(lines, states, strict=True)
@@ -85,15 +87,15 @@ class PreviewRecorder:
     def _is_stored(self, file: str) -> bool:
         return not self.only_file or file == self.only_file
 
-    def _collect_questions(self, piece: PageState, lines: Sequence[ExaminedLine]) -> None:
-        headings = piece.page.headings
+    def _collect_questions(self, page_state: PageState, lines: Sequence[ExaminedLine]) -> None:
+        headings = page_state.page.headings
         for examined in lines:
             for problem, answered in examined.problems:
                 heading = headings.get(problem.field, "")
                 asked = RowProblem(
                     examined.line.row, heading, problem, answered, examined.line.register
                 )
-                self._questions.add(piece.file, piece.page.sheet, asked)
+                self._questions.add(page_state.file, page_state.page.sheet, asked)
                 if (
                     problem.kind is not ProblemSeverity.REPAIRED
                     and asked.question not in self._first_rows
@@ -104,31 +106,29 @@ class PreviewRecorder:
         """Store the open questions and each sheet's counts, including sheets without lines."""
         files = [file for file in verdict.files if self._is_stored(file.path)]
         for file in files:
-            for one in file.sheets:
-                idle = {guess.key for guess in one.guesses if not guess.holds}
-                for asked in (asked for asked in one.problems if asked.problem.key in idle):
-                    self._questions.add(file.path, one.sheet, asked)  # no row carries these
+            for result in file.sheets:
+                idle = {guess.key for guess in result.guesses if not guess.holds}
+                for asked in (asked for asked in result.problems if asked.problem.key in idle):
+                    self._questions.add(file.path, result.sheet, asked)  # no row carries these
         JobQuestion.objects.bulk_create(
             (self._build_question(question) for question in self._questions if question.is_open),
             batch_size=500,
         )
         place = 0
         for file in files:
-            for sheet_verdict in file.sheets:
-                sheet = self._get_or_create_sheet(file.path, sheet_verdict, {})
-                sheet.place, sheet.counts = place, sheet_verdict.counts
-                sheet.in_remark = sheet_verdict.only_in_remark
-                sheet.unread = sheet_verdict.unconsulted
-                sheet.uncounted = (
-                    sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
-                )
-                sheet.missing = [asdict(record) for record in sheet_verdict.missing]
-                sheet.guesses = [guess.as_json() for guess in sheet_verdict.guesses]
-                sheet.notes = [*sheet_verdict.all_notes, *sheet_verdict.notices]
-                sheet.summary = asdict(sheet_verdict.summary) if sheet_verdict.summary else {}
+            for result in file.sheets:
+                sheet = self._get_or_create_sheet(file.path, result, {})
+                sheet.place, sheet.counts = place, result.counts
+                sheet.in_remark = result.only_in_remark
+                sheet.unread = result.unconsulted
+                sheet.uncounted = result.uncounted.as_json() if result.uncounted else {}
+                sheet.missing = [asdict(record) for record in result.missing]
+                sheet.guesses = [guess.as_json() for guess in result.guesses]
+                sheet.notes = [*result.all_notes, *result.notices]
+                sheet.summary = asdict(result.summary) if result.summary else {}
                 if sheet.summary:
-                    sheet.summary["effect"] = asdict(sheet_verdict.effect)
-                    sheet.summary["warnings"] = sheet_verdict.warnings
+                    sheet.summary["effect"] = asdict(result.effect)
+                    sheet.summary["warnings"] = result.warnings
                 sheet.save()
                 place += 1
 
@@ -208,7 +208,7 @@ class PreviewRecorder:
 
 
 def describe_line(line: ImportLine, headings: dict[str, str]) -> str:
-    """Return a line's values under the sheet's headings, without phone and identity numbers."""
+    """Return a row's values under the sheet's headings, without phone and identity numbers."""
     columns = (
         c for c in BY_CODE[line.register].columns if c.kind not in (Kind.PHONE, Kind.ID_NUMBER)
     )
@@ -284,14 +284,14 @@ def _may_stay_empty(register: str, name: str) -> bool:
 
 
 def both_days(written: str) -> list[str]:
-    """Both days that a date may mean: 1/8/2021 is 8 January or 1 August."""
+    """Return both readings of an ambiguous date: 1/8/2021 is 8 January or 1 August."""
     read = dates.read(written)
     days = [to_calendar_date(reading.days[0], 0) for reading in (read, dates.day_first(read))]
     return [format_suggestion("", "", day) for day in days]
 
 
 def near_days(written: str) -> list[str]:
-    """Return replacements for 9月31日: the last day of that month and the next day."""
+    """Return replacements for an impossible date: the month's last day and the day after."""
     match = _DAY.search(written)
     year, month = (int(match[1]), int(match[2])) if match else (0, 0)
     if not 1 <= month <= LAST_MONTH or year < dt.MINYEAR:

@@ -1,4 +1,4 @@
-"""The questions of an import as a workbook to be filled in, and that workbook read back.
+"""Write an import's questions to a workbook for the user to fill in, and read the answers.
 
 Its first sheet has one line for each question: an answer there holds for every row that asks it.
 The second has every row, for whoever wants to answer one of them differently. The command adds a
@@ -119,7 +119,7 @@ def with_choices(message: str, choices: Sequence[str]) -> str:
 
 
 def line_of(file: str, sheet: str, asked: RowProblem, reply: str = "") -> Row:
-    """The cells of one row's question, in the order of ``PER_ROW_HEADINGS``."""
+    """Return the workbook cells for one row's question, in the order of `PER_ROW_HEADINGS`."""
     problem = asked.problem
     details = (
         SEVERITY_LABELS[problem.kind],
@@ -168,7 +168,7 @@ def _read_answered_lines(path: Path) -> dict[Place, Line]:
 
 
 def _parse_lines(rows: list[list[object]], heading: list[str]) -> Iterator[Line]:
-    """Yield the lines that have an answer."""
+    """Yield the questions workbook's rows that have an answer."""
     for row in rows:
         line = dict.fromkeys(HEADING, "") | dict(zip(heading, map(_text, row), strict=False))
         if not line[ANSWER] or not line[ROW].isdigit():

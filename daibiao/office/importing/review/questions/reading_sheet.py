@@ -1,4 +1,4 @@
-"""How each table was read, as a sheet of the questions workbook, and its corrections read back."""
+"""Write how each table was read to a sheet of the questions workbook; read corrections back."""
 
 from collections.abc import Iterator, Sequence
 from itertools import chain

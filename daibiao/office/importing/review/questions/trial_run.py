@@ -1,4 +1,4 @@
-"""Count the year's figures before and after an import, in a transaction that is rolled back."""
+"""Compute the year's statistics before and after an import, by a write that is rolled back."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -35,7 +35,7 @@ YearFigures = dict[str, list[tuple[str, str, str]]]
 def previewed_values(job: ImportJob, number: int) -> dict[str, str]:
     """Return the values of the statistics stored with preview `number`, by figure code."""
     sheets = job.sheets.filter(round=number)
-    return {one["code"]: one["value"] for sheet in sheets for one in sheet.figures}
+    return {figure["code"]: figure["value"] for sheet in sheets for figure in sheet.figures}
 
 
 def record_figures(
@@ -87,7 +87,7 @@ def watching_earlier_years(evaluated: EvaluatedImport) -> Iterator[None]:
         used = model.objects.filter(township=township, year__lt=year)
         years.update(used.values_list("year", flat=True))
     periods = {earlier: period_of(township, earlier) for earlier in sorted(years)}
-    before = {one: count_year(township, period, verdict.codes) for one, period in periods.items()}
+    before = {year: count_year(township, period, verdict.codes) for year, period in periods.items()}
     yield
     verdict.earlier_years = {}
     for earlier, period in periods.items():
@@ -106,7 +106,7 @@ def watching_earlier_years(evaluated: EvaluatedImport) -> Iterator[None]:
 
 
 def count_year(township: Township, period: Period, codes: Iterable[str]) -> YearFigures:
-    """Count the figures of these registers as they are stored."""
+    """Return the stored records' statistics for these registers and this period."""
     return {
         code: [(figure.name, value, figure.unit) for figure, value in counted]
         for code, counted in _count(township, period, codes).items()

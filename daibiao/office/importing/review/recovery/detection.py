@@ -114,7 +114,7 @@ class OverwriteDetector:
         self._sheets: dict[tuple[Any, ...], tuple[int, Counter[tuple[str, ...]]]] = {}
 
     def overwrite_of(self, note: ImportedRow) -> Overwrite | None:
-        """Return the overwrite that `note` records; None for an ordinary change."""
+        """Return the overwritten record behind an import's change `note`; None if it is none."""
         change = _identity_change(note)
         if change is None:
             return None

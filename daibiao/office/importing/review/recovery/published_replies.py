@@ -1,4 +1,4 @@
-"""Find the replies that an earlier release published by a column such as 是否公开."""
+"""Find the replies to suggestions that an earlier release published from a yes/no column."""
 
 from collections.abc import Iterable
 
@@ -39,7 +39,7 @@ def published_by_tick(township: Township) -> QuerySet[Suggestion]:
 
 @transaction.atomic
 def keep_public(*, suggestions: Iterable[Suggestion], by: Author) -> None:
-    """Log that the replies are meant to be public. Raises NotAllowed."""
+    """Log the user's confirmation that these suggestions' replies are public. Raises NotAllowed."""
     for suggestion in suggestions:
         town = suggestion.township_id
         by.must_write(town)

@@ -224,7 +224,7 @@ def _references(table: type[Model]) -> Iterator[tuple[type[Model], str, dict[str
 
 
 def _is_list(table: type[Model], owner: type[Model]) -> bool:
-    """Return whether `table` holds the items of a list cell of `owner`."""
+    """Whether `table` holds the child rows that one list-valued column of `owner` stands for."""
     register = register_of(owner)
     parts = (
         [owner._meta.get_field(name).related_model for name, _ in register.child_parsers]

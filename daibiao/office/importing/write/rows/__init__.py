@@ -1,1 +1,1 @@
-"""Compare draft rows with stored rows, and save them through the registers' actions."""
+"""Compare an import's proposed rows with the stored ones, and save them."""

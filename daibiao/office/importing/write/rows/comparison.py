@@ -1,4 +1,4 @@
-"""Compares drafts with the rows that are already there: added, changed or the same."""
+"""Compare proposed rows with stored records, to tell which are new, changed or the same."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -63,7 +63,7 @@ OTHER_PATHS = {
 
 
 def township_path(table: type[Model]) -> str:
-    """The lookup path from a table to its township."""
+    """Return the ORM lookup path from a model to its township."""
     return OTHER_PATHS.get(table.__name__) or PATHS.get(table, "township")
 
 
@@ -347,7 +347,7 @@ def _note_other_title(draft: RowDraft, record: Model) -> None:
     """Add a notice to a draft that is matched, unasked, to a record with a different title."""
     register = register_of(type(record))
     if register and register.slug in NAMED_ONCE_A_YEAR:
-        new, old = (vars(one)[register.title] for one in (draft.row, record))
+        new, old = (vars(side)[register.title] for side in (draft.row, record))
         if title_core(new) != title_core(old):
             draft.problems += (short_title_notice(register.title, new, old),)
 

@@ -20,7 +20,7 @@ ROWS_PER_QUERY = 5000
 
 
 class ConcurrentWrite(Exception):
-    """A conflicting write happened while the import was evaluated."""
+    """Somebody saved a conflicting change while the import was being evaluated."""
 
 
 def check_no_conflict(prepared: PendingWrites, township: Township, since: int) -> None:

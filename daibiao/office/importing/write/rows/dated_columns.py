@@ -1,4 +1,4 @@
-"""Change dated columns as the form does: from a day, which is chosen once for a table."""
+"""Apply imported changes to columns that keep a history, from one date chosen for the table."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -32,7 +32,7 @@ MONTHS = range(1, 13)
 
 
 def date_changes(
-    piece: PageState,
+    page_state: PageState,
     lines: Sequence[ExaminedLine],
     context: ImportContext,
     merge: MergeState,
@@ -43,10 +43,10 @@ def date_changes(
     It concerns values that keep a history, so earlier years' statistics stay. The question about
     that date is added to the table's result.
     """
-    columns = _dated_columns(piece.slug)
+    columns = _dated_columns(page_state.slug)
     if not columns:
         return
-    stated = _stated_day(piece, context)
+    stated = _stated_day(page_state, context)
     changes = [
         (draft, name)
         for line in lines
@@ -60,25 +60,26 @@ def date_changes(
     _keep_day_of_handover(lines)
     dropped = _find_dropped(lines, context.year, merge)
     records = [*(draft.target for draft, _ in changes), *(old for *_, old in handovers + dropped)]
-    moves = _find_moves(lines) if piece.slug == "deputies" else []
+    moves = _find_moves(lines) if page_state.slug == "deputies" else []
     undated = find_undated(lines, merge.baseline, context.period.last)
-    added = list(undated) if piece.adds_to_records else []
+    added = list(undated) if page_state.adds_to_records else []
     if not (records or added or moves):
         return
     others = {"联系代表": handovers or dropped, "所在小组": moves}
     headings = [*(columns[type(d.row), name] for d, name in changes), *filter(others.get, others)]
     days = _days_to_choose(context, stated)
-    guess = next((g for g in piece.verdict.guesses if g.kind is GuessKind.CHANGE_DAY), None)
+    guess = next((g for g in page_state.verdict.guesses if g.kind is GuessKind.CHANGE_DAY), None)
     if guess is None:
-        guess = _guess_day(piece, lines[0].line.row, _question(headings, added), days)
+        guess = _guess_day(page_state, lines[0].line.row, _question(headings, added), days)
         # The same file, read in another way, corrects what it gave before.
-        is_reread = (piece.file, piece.page.sheet) in merge.revised and any(
-            origin.file == piece.file for origin in merge.lineage[piece.file, piece.page.sheet]
+        is_reread = (page_state.file, page_state.page.sheet) in merge.revised and any(
+            origin.file == page_state.file
+            for origin in merge.lineage[page_state.file, page_state.page.sheet]
         )
         if is_reread and records and _is_of_year(records[0], context.year, merge):
             guess.answer = WAS_WRONG
-        decisions.settle(guess, piece.file, piece.page.sheet, remember=False)
-        piece.verdict.guesses.append(guess)
+        decisions.settle(guess, page_state.file, page_state.page.sheet, remember=False)
+        page_state.verdict.guesses.append(guess)
     if day := days.get(guess.answer):
         _date_drafts(changes, added, day)
     for line, draft, old in handovers:
@@ -89,10 +90,12 @@ def date_changes(
         _move_to_group(line, draft, role, day)
 
 
-def _guess_day(piece: PageState, row: int, question: str, days: dict[str, date]) -> TableGuess:
+def _guess_day(page_state: PageState, row: int, question: str, days: dict[str, date]) -> TableGuess:
     return TableGuess(
         GuessKind.CHANGE_DAY,
-        guess_key(GuessKind.CHANGE_DAY, piece.file, piece.page.sheet, piece.verdict.table),
+        guess_key(
+            GuessKind.CHANGE_DAY, page_state.file, page_state.page.sheet, page_state.verdict.table
+        ),
         question,
         (*days, WAS_WRONG),
         f"A{row}",
@@ -126,9 +129,9 @@ def _dated_columns(slug: str) -> dict[tuple[type[Model], str], str]:
     return headings
 
 
-def _stated_day(piece: PageState, context: ImportContext) -> date | None:
+def _stated_day(page_state: PageState, context: ImportContext) -> date | None:
     """Return the as-of date above a table, today at the latest; None if not in the year."""
-    above = piece.summariser.above if piece.summariser else []
+    above = page_state.summariser.above if page_state.summariser else []
     day = day_of_state(above, context.year, context.period.last)
     if day and day.year <= context.year and context.period.first <= day:
         return min(day, context.today)
@@ -136,7 +139,7 @@ def _stated_day(piece: PageState, context: ImportContext) -> date | None:
 
 
 def _days_to_choose(context: ImportContext, stated: date | None) -> dict[str, date]:
-    """Return by label the start dates offered for a table: its own, month starts and today."""
+    """Return, by label, the dates from which the user may let a table's changes apply."""
     first, last = context.period.first, min(context.period.last, context.today)
     later = (*(date(context.year, month, 1) for month in MONTHS), context.today)
     days = [first, *(day for day in later if first < day <= last)]

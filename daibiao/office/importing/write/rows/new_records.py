@@ -1,4 +1,4 @@
-"""Let the deputies and households that a later table adds count from that table's day."""
+"""Start the deputies and households that a later table adds on that table's date."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date

@@ -30,7 +30,7 @@ class PendingWrites:
 
     @property
     def rows(self) -> int:
-        """How many are still to be written."""
+        """The number of proposed rows that are still to be written."""
         return sum(map(len, self.groups))
 
     def add(self, drafts: Sequence[RowDraft]) -> None:

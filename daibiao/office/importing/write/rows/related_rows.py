@@ -1,4 +1,4 @@
-"""A row's related rows: links to persons and villages, topics, measures, resolutions."""
+"""Compute the changes to a record's many-to-many links and child rows."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ from daibiao.records.matters.models import Letter
 
 @dataclass(slots=True)
 class RelatedChange:
-    """The rows to add to and remove from one relation of a draft."""
+    """The rows to add to (`new`) and remove from (`gone`) one relation of an imported record."""
 
     draft: RowDraft
     name: str

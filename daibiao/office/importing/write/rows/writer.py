@@ -1,4 +1,4 @@
-"""Writes settled drafts through the registers' own actions, and notes what came from which line."""
+"""Save an import's rows through the registers' actions, noting each one's spreadsheet row."""
 
 import json
 from collections.abc import Sequence
@@ -44,7 +44,7 @@ class BatchWriter:
         self._pending_notes: list[tuple[Any, ...]] = []
 
     def write(self, drafts: Sequence[RowDraft]) -> None:
-        """Write the placeholders, then the tables that others refer to, then the rest."""
+        """Save placeholders first, then the rows that others refer to, then the rest."""
         if not drafts:
             return
         self._write_placeholders(drafts[0].source)
@@ -153,8 +153,8 @@ class BatchWriter:
         self._flush_notes()
 
     def _flush_notes(self) -> None:
-        notes = (dict(zip(NOTE_COLUMNS, one, strict=True)) for one in self._pending_notes)
-        ImportedRow.objects.bulk_create([ImportedRow(**one) for one in notes], BATCH_SIZE)
+        notes = (dict(zip(NOTE_COLUMNS, note, strict=True)) for note in self._pending_notes)
+        ImportedRow.objects.bulk_create([ImportedRow(**note) for note in notes], BATCH_SIZE)
         self._pending_notes = []
 
     def _write_placeholders(self, source: LineAddress) -> None:
@@ -238,7 +238,7 @@ class BatchWriter:
             new += difference.new
             sources += [difference.draft.source] * len(difference.new)
         kinds = {type(row) for row in new}
-        for kind in sorted(kinds, key=lambda one: one.__name__):
+        for kind in sorted(kinds, key=lambda model: model.__name__):
             pairs = [(r, s) for r, s in zip(new, sources, strict=True) if type(r) is kind]
             self._add([row for row, _ in pairs], [source for _, source in pairs])
 
