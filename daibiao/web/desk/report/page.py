@@ -99,7 +99,7 @@ def render_part(
 
 
 def _account_context(desk: Desk, report: Report) -> dict[str, Any]:
-    """Return the `account_notes.html` context for a news report; empty if it is not permitted."""
+    """Return what the page asks about a news report; empty if that is not permitted."""
     note = account_of(report)
     if note is None or not (desk.may_write and desk.may_see(PersonalData.WORKBOOK)):
         return {}

@@ -51,7 +51,7 @@ class LinkSelect:
 
 
 def value_context(review: PaperReview, row: ValueRow, by: Author) -> dict[str, Any]:
-    """Return what `paragraph_scope.html` shows for a value or a blank."""
+    """Return what `place.html#paragraph_scope` shows for a value or a blank."""
     kinds = [paragraph.kind for paragraph in review.draft.paragraphs]
     blanks = [one for one in review.rows if one.state is ValueState.OPEN and not one.is_marked]
     likely = ((one, one.likely_offer) for one in blanks if one.paragraph == row.paragraph)

@@ -59,7 +59,7 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
 
 
 def gaps_context(report: Report, review: PaperReview) -> dict[str, Any]:
-    """Return the context of `gaps.html`: the topics and the facts that the report lacks."""
+    """Return the context of `pane.html#gaps`: the topics and the facts that the report lacks."""
     facts = recent_facts(ReportScope.of_report(report))
     draft, scope = review.draft, facts.scope
     # Any other report lacks nearly every subject; writing them all waits until the clerk asks.
