@@ -24,7 +24,6 @@ from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.findings import BORROWED
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -129,7 +128,6 @@ def _write_paper(
     marked, spans = _marked(draft, doubted, [(p.start, p.end) for p in reviewed.open])
     export(paper_of(marked, spans, pictures=read_pictures(sheet.paper.pictures)), args.out)
     numbers = _fact_numbers(sheet, answered, checked)
-    findings = (remark.finding for remark in reviewed.remarks if remark.finding.kind != BORROWED)
     listed = [*document.get("facts", ())]
     document |= {
         "facts": listed + [one for one in facts_json(checked, numbers) if one not in listed],
@@ -142,7 +140,7 @@ def _write_paper(
         "open": [
             {"start": p.start, "end": p.end, "text": p.text, "why": p.why} for p in reviewed.open
         ],
-        "findings": [*map(asdict, findings)],
+        "findings": [asdict(remark.finding) for remark in reviewed.remarks],
         "borrowed": borrowed_json(reviewed.borrowed_words, draft, draft.text),
     }
     if args.json:

@@ -15,7 +15,6 @@ from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.town_arguments import add_town_year, find_town, period_from_args
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Paragraph
-from daibiao.papers.reports.drafts.findings import BORROWED
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, split_sentences
 from daibiao.papers.reports.editing.from_records.first_draft import (
@@ -101,7 +100,6 @@ def run(args: argparse.Namespace) -> int:
     opens += [(case.sentence.start, case.sentence.end) for case in reviewed.unseen_cases]
     export(paper_of(draft, opens, pictures=read_pictures(drafted.pictures)), args.out)
     left, table = left_in(town, args.year), table_start(draft)
-    findings = [one.finding for one in reviewed.remarks if one.finding.kind != BORROWED]
     document = {
         "out": str(args.out),
         "sentences": [*_sentences(draft.paragraphs[:table], drafted.facts)],
@@ -109,7 +107,7 @@ def run(args: argparse.Namespace) -> int:
         "open": [
             {"start": p.start, "end": p.end, "text": p.text, "why": p.why} for p in reviewed.open
         ],
-        "findings": [*map(asdict, findings)],
+        "findings": [asdict(remark.finding) for remark in reviewed.remarks],
         "missing_towns": missing_towns(draft, scope),
         "unwritten": left.as_json(),
     }
@@ -118,7 +116,7 @@ def run(args: argparse.Namespace) -> int:
     else:
         _summarise(document)
         warn_of_unwritten(left)
-    return 1 if reviewed.open or findings or left else 0
+    return 1 if reviewed.open or reviewed.remarks or left else 0
 
 
 def _with_news_items(form: PaperOutline, drafted: DraftedPaper, town: Township) -> DraftedPaper:

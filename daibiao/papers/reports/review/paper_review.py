@@ -61,16 +61,17 @@ _NUMBER_BUT_YEAR = re.compile(r"\d+(?![\d年])|[两二三四五六七八九十][
 class PaperReview:
     """A `document` compared with the `facts`. Each part is worked out when it is first asked for.
 
-    `year` is the reported one, and `source` the text that the paper began from. `dismissed` has the
-    identities of the findings that a person has put aside, `readings` a reviewing model's remark on
-    each sentence, and `typos` a language model's findings. With `has_masks`, as in a paper on one
-    record, 王某某 is a masked name and no blank.
+    `year` is the reported one, and `source` the text that the paper began from; without one,
+    borrowed words are not among the remarks. `dismissed` has the identities of the findings
+    that a person has put aside, `readings` a reviewing model's remark on each sentence, and
+    `typos` a language model's findings. With `has_masks`, as in a paper on one record, 王某某 is a
+    masked name and no blank.
     """
 
     document: Document
     facts: ReportFacts
     year: int
-    source: PaperSource = field(default_factory=PaperSource)
+    source: PaperSource | None = None
     dismissed: Collection[str] = ()
     readings: Mapping[str, str] = field(default_factory=dict)
     typos: TyposByParagraph = field(default_factory=dict)
@@ -247,8 +248,9 @@ class PaperReview:
     @cached_property
     def borrowed_words(self) -> list[BorrowedWords]:
         """The words from a template, an earlier report or a model that the records lack."""
-        sentences = sentences_from_elsewhere(self.draft, self.document.notes, self.source)
-        return find_borrowed(self.draft, self.facts, sentences, self.source.writer)
+        source = self.source or PaperSource()
+        sentences = sentences_from_elsewhere(self.draft, self.document.notes, source)
+        return find_borrowed(self.draft, self.facts, sentences, source.writer)
 
     @cached_property
     def remarks(self) -> tuple[DraftFinding, ...]:
@@ -260,7 +262,7 @@ class PaperReview:
             *remaining_mark_findings(draft.text, self.year, facts.scope.place.name, names),
             *unrecorded_names(draft, facts, outlook),
             *resident_names(draft, facts),
-            *(words.finding for words in self.borrowed_words),
+            *(words.finding for words in (self.borrowed_words if self.source else ())),
         }
         needed = (
             finding
