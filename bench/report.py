@@ -15,6 +15,9 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import ReportScope
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
@@ -28,7 +31,6 @@ from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.papers.reports.export.exporting import export
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.text.documents import docx, html, pdf, txt
 from daibiao.text.documents.reader import read
 
@@ -59,19 +61,21 @@ def steps(town: Township, template: Path) -> dict[str, Callable[[], object]]:
     """By name, what is done one after the other; each step is measured by itself."""
     period = period_of(town, YEAR)
     asked, text = load_context(ReportScope(town, period), YEAR), read(template)
-    report = compose(text, asked)
-    paper = report.paper
+    report = compose(plain_document(text), asked)
+    paper = paper_of(report.draft)
     folder = Path(FOLDER.name)
     return {
         "count every figure": lambda: load_context(ReportScope(town, period), YEAR, BY_CODE),
         "read the template": lambda: read(template),
-        "compose (bind, edit, proofread)": lambda: compose(text, asked),
+        "compose (bind, edit, proofread)": lambda: compose(plain_document(text), asked),
         "document: docx": lambda: docx.write(paper),
         "document: pdf": lambda: pdf.write(paper),
         "document: html": lambda: html.write(paper),
         "document: txt": lambda: txt.write(paper),
         "count, compose, write docx": lambda: export(
-            compose(text, load_context(ReportScope(town, period), YEAR)).paper,
+            paper_of(
+                compose(plain_document(text), load_context(ReportScope(town, period), YEAR)).draft
+            ),
             folder / "report.docx",
         ),
     }

@@ -13,7 +13,6 @@ from daibiao.office.importing.layouts.presets.measure_columns import _ALL_TICKED
 from daibiao.office.importing.layouts.tables.column_fit import _A_GROUP
 from daibiao.office.parsing.cells import _POSTS
 from daibiao.office.parsing.choice_matching import _SENT
-from daibiao.papers.reports.drafts.draft import TOKEN
 from daibiao.text.proofreading.run import proofread
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 from tests.support import fuzz
@@ -64,7 +63,6 @@ def test_reasons_are_cut_only_from_the_end_of_a_name() -> None:
         (_POSTS, "选出镇长冉正华", "和镇长覃明", ""),
         (_SENT, "转交水务站", "办理", ""),
         (_GONE, "", "因病", "去世"),
-        (TOKEN, "【3#a.b", "+a.b@c=d", "】"),
     ],
     ids=["ticks", "groups", "amounts", "posts", "referral", "departure", "figure"],
 )

@@ -12,9 +12,10 @@ from daibiao.core.people.models import Person, Role
 from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
@@ -85,7 +86,9 @@ def test_reopened_opinion_counts_as_open_in_every_interface() -> None:
         report = f"收集群众意见建议4条，办结{done}条，正在办理{in_hand}条。"
         assert (
             report
-            in compose(BLANKS, load_context(ReportScope(town, period), 2026, text=BLANKS)).text
+            in compose(
+                plain_document(BLANKS), load_context(ReportScope(town, period), 2026, text=BLANKS)
+            ).text
         )
         assert town.county is not None
         assert report in renew_text(town.county, 2026, period, BLANKS.partition("\n")[2])[0].text

@@ -11,11 +11,12 @@ from django.test import Client
 from daibiao.core.people.models import Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.check_results import IN_BULK, ValueVerdict
+from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.facts.town_setting import held_sessions
 from daibiao.papers.reports.filling.rescoping import state_total
 from daibiao.papers.reports.filling.stored_table import table_of
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
+from daibiao.papers.reports.links import IN_BULK
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.records.events.models import Event
 from daibiao.records.homes.models import Reception

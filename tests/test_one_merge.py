@@ -7,6 +7,7 @@ from daibiao.papers.reports.assistant.revisions.draft_merge import merge_drafts
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.web.form_safety.merging import merge_text
 from daibiao.web.form_safety.versions import digest
+from tests.support.token_lines import tokens_of
 
 BASE = ["学习", "视察", "建议"]
 
@@ -23,7 +24,7 @@ def in_a_draft(theirs: list[str], ours: list[str]) -> list[str] | None:
         Draft(tuple(Paragraph("body", (line,)) for line in lines)) for lines in (BASE, theirs, ours)
     )
     merged = merge_drafts(*drafts)
-    return None if merged.clashes else [one.tokens for one in merged.settled().paragraphs]
+    return None if merged.clashes else [tokens_of(one) for one in merged.settled().paragraphs]
 
 
 def in_the_minutes(theirs: list[str], ours: list[str]) -> list[str] | None:

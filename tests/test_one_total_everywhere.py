@@ -22,6 +22,7 @@ from daibiao.lib.periods import Period
 from daibiao.ops.commands import figures as command
 from daibiao.ops.parser import Parser
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -161,7 +162,10 @@ def test_a_total_stated_in_october_is_that_of_nine_months(town: Township) -> Non
 @pytest.mark.slow
 def test_the_material_of_nine_months_leaves_the_years_total(town: Township, client: Client) -> None:
     start = ReportStart(
-        township=town, year=2025, period=NINE_MONTHS, words="汇报\n组织培训XX场次。"
+        township=town,
+        year=2025,
+        period=NINE_MONTHS,
+        template=plain_document("汇报\n组织培训XX场次。"),
     )
     page = f"/report/material/?report={start_report(start=start, by=OPERATOR).pk}"
     client.force_login(an_account(Role.CLERK, town))

@@ -28,6 +28,7 @@ from daibiao.text.documents.tests.test_word_comments import commented_words
 from tests.support.builders import OPERATOR, an_account
 from tests.support.example_town import EXAMPLE, load_example_town
 from tests.support.paper_page import PaperPage
+from tests.support.token_lines import tokens_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.slow]
 ANSWER = (EXAMPLE / "model-answer.txt").read_text("utf-8")
@@ -189,7 +190,7 @@ def test_a_paper_is_checked_taken_in_and_corrected_by_one_press_each(
     review = review_of(Report.objects.get())
     assert review.errors == []
     assert "已完工【3#livelihood.completed】项" in "".join(
-        p.tokens for p in review.draft.paragraphs
+        tokens_of(p) for p in review.draft.paragraphs
     )
 
 

@@ -9,6 +9,8 @@ from daibiao.core.places.models import Township
 from daibiao.lib.refusal import Refused
 from daibiao.office.entries.hidden_names import rule_on_name
 from daibiao.ops.checks.texts import check_stored_masks
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.models import Report, Template, towns_of
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.catalogue.named_people import NamedPeople, name_columns
@@ -113,8 +115,14 @@ def test_a_save_that_cannot_tell_two_names_apart_is_refused_and_kept(town: Towns
 
 def test_doctor_lists_stored_stars(town: Township) -> None:
     a_report_saying(client_of(Role.CLERK, town), town, "夏季高*时段")
-    Template.objects.create(township=town, name="旧的", text="看望了漆**")
-    Template.objects.create(township=town, name="好的", text="面积3*4米，卡号622************1234")
+    Template.objects.create(
+        township=town, name="旧的", document=dump_document(plain_document("看望了漆**"))
+    )
+    Template.objects.create(
+        township=town,
+        name="好的",
+        document=dump_document(plain_document("面积3*4米，卡号622************1234")),
+    )
     draft, template = check_stored_masks()
     assert "高*" in draft
     assert "《旧的》里存有星号：漆**" in template

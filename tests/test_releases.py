@@ -44,6 +44,7 @@ from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.ops.unplaced_links import read_links
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
 from daibiao.papers.reports.models import (
@@ -57,7 +58,6 @@ from daibiao.papers.reports.models import (
 from daibiao.papers.reports.queries import document_of, draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import is_seal_intact
 from daibiao.papers.reports.stories.story import story_of
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.catalogue import BY_SLUG, REGISTERS
 from daibiao.records.congress.models import Candidate
 from daibiao.records.events.models import ON_LEAVE, Attendance, Event
@@ -922,7 +922,7 @@ class TestListsAndSignedForms:
         key, ending = stored[name]["report"], stored[name]["ending"]
         signed = (FORMS / f"{name}-signed.{ending}").read_bytes()
         download = clerk.get(f"/report/{key}/editions/1/export/{ending}/").getvalue()
-        assert read_template(download).text == read_template(signed).text
+        assert parse_file(download).text == parse_file(signed).text
 
     @pytest.mark.parametrize("name", ["list-docx", "list-xlsx", "cross-table", "county-roster"])
     def test_its_form_is_filled_the_same(

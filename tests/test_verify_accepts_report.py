@@ -20,6 +20,7 @@ from daibiao.figures.codes import base_of, figure_of, of_subject, require_figure
 from daibiao.lib.periods import Period
 from daibiao.ops.scope_options import choose_scope
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -116,7 +117,7 @@ def test_verify_accepts_what_report_writes(town: Township, subject: str, period:
     )
     template = f"{head}\n{lead_in}{''.join(sentences)}"
 
-    written, _ = renew_for(scope, YEAR, template)
+    written, _ = renew_for(scope, YEAR, plain_document(template))
 
     assert scope_named_by(written.text, town) == scope
     assert re.fullmatch(re.escape(template).replace(BLANK, ".+?"), written.text)
@@ -162,7 +163,7 @@ def test_a_figures_own_wording_is_filled_with_it_or_stays_open(town: Township) -
     facts, own, others = ReportFacts(scope), [], {}
     for code, words in counted_wordings(scope):
         if words.count(BLANK) == 1:
-            written, _ = renew_for(scope, YEAR, f"{head}\n一年来，{words}")
+            written, _ = renew_for(scope, YEAR, plain_document(f"{head}\n一年来，{words}"))
             for figure in {binding.figure for binding in written.bound if binding.figure}:
                 if figure == code:
                     own.append(code)

@@ -26,8 +26,8 @@ from daibiao.demo import vocabulary
 from daibiao.demo.builder import DemoBuilder
 from daibiao.demo.dates import demo_date, shifted_year
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.export.templates import save_county_template
-from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.records.homes.actions import save_standard
 from daibiao.records.homes.models import HomeStandard
 from daibiao.records.homes.standard_items import read_items
@@ -163,5 +163,5 @@ def generate_county_rules(county: County, year: int) -> None:
         set_parameter(place=county, wanted=wanted, by=OFFICER)
     standard = HomeStandard(county=county, name="村级联络站五有")
     save_standard(standard=standard, wanted=read_items(OFFERED), by=OFFICER)
-    past = UploadedReport(TEMPLATE)
+    past = UploadedReport(plain_document(TEMPLATE))
     save_county_template(county=county, name="上半年工作小结（县里的样子）", past=past, by=OFFICER)

@@ -10,6 +10,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.papers.reports.actions import add_chart, dress_report, save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import parse_file, plain_document
 from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, decide
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.word_files import store_upload
@@ -18,7 +19,6 @@ from daibiao.papers.reports.queries import draft_of_report, review_of, spans
 from daibiao.papers.reports.signing.caveats import caveats_of
 from daibiao.papers.reports.signing.publishing import publish
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
-from daibiao.papers.reports.uploads.reader import read_template
 
 QUARTERS = ("q1", "q2", "q3", "q4")
 ASKED = (
@@ -87,14 +87,13 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
 
 
 def _fill_file(builder: DemoBuilder, year: int, name: str, content: bytes) -> None:
-    upload = read_template(content)
+    upload = parse_file(content)
     start = ReportStart(
         township=builder.town,
         year=year,
         period=period_of(builder.town, year),
         name=name,
-        words=upload.text,
-        carried=upload.carried,
+        template=upload.document,
         word_file=store_upload(upload, upload.text),
         only_fills=True,
     )
@@ -139,7 +138,9 @@ def generate_published_report(builder: DemoBuilder, year: int) -> None:
     report_year, today = shifted_year(year), demo_date(year, *CLOSING)
     period = Period(date(report_year, 1, 1), min(date(report_year, 6, 30), today))
     text = REPORT_TEMPLATE.format(town=builder.town, year=report_year)
-    start = ReportStart(township=builder.town, year=report_year, period=period, words=text)
+    start = ReportStart(
+        township=builder.town, year=report_year, period=period, template=plain_document(text)
+    )
     report = start_report(start=start, by=builder.by)
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=builder.by)
     publish(edition=edition, on=min(date(report_year, 7, 8), today), by=builder.by)

@@ -22,9 +22,13 @@ from daibiao.news.news_items import (
 )
 from daibiao.news.unsorted_news import withdraw_material
 from daibiao.office.entries.lookups import TownLookups
-from daibiao.papers.reports.export.templates import save_town_template, without_residents
+from daibiao.papers.reports.drafts.parsing import parse_file
+from daibiao.papers.reports.export.templates import (
+    save_town_template,
+    text_of_template,
+    without_residents,
+)
 from daibiao.papers.reports.models import Template
-from daibiao.papers.reports.uploads.reader import read_uploaded_report
 
 IMPORTED = "已交给“导入 Excel”。"
 MAX_TEMPLATE_NAME = 90
@@ -57,8 +61,10 @@ def list_file(*, row: NewsItem, outcome: str, by: Author) -> None:
 @transaction.atomic
 def keep_as_report(*, row: NewsItem, content: bytes, by: Author) -> None:
     """Keep an earlier report as a template; another of its name stays. Raises Refused."""
-    whole = read_uploaded_report(content)
-    texts = dict(Template.objects.filter(township=row.township).values_list("name", "text"))
+    whole = parse_file(content, with_blanks=False)
+    texts = {
+        one.name: text_of_template(one) for one in Template.objects.filter(township=row.township)
+    }
     stem = PurePath(row.name).stem[:MAX_TEMPLATE_NAME] or "往年报告"
     stem, past = without_residents(stem, whole, [row.township_id])
     names = (f"{stem}（{number}）" if number > 1 else stem for number in count(1))

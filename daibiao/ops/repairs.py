@@ -4,6 +4,7 @@ from daibiao.core.registers.author import Author
 from daibiao.county.table_requests import clean_stored_tables
 from daibiao.office.entries.period_subsidies import store_logged_lists
 from daibiao.office.importing.write.interrupted_batches import revert_interrupted
+from daibiao.ops.missing_origins import add_missing_origins
 from daibiao.ops.stored_files import clear_stored_files
 from daibiao.ops.stray_keys import mend_joined_towns
 from daibiao.ops.unplaced_links import place_stored_links
@@ -19,3 +20,4 @@ def repair_after_migrating() -> None:
     hide_speakers_in_answers(by=Author.operator())
     store_logged_lists(by=Author.operator())
     place_stored_links()
+    add_missing_origins()

@@ -14,7 +14,10 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.drafts.compose import RenewedText
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.list_rows import cell_text, is_written, split_cells
+from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -22,8 +25,6 @@ from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.filling.verification import VerifiedPaper
 from daibiao.papers.reports.queries import load_draft_context
-from daibiao.papers.reports.uploads.reader import UploadedReport
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.rule import Finding, Level
@@ -63,15 +64,17 @@ class PaperRemarks:
         """Without any, the records need not be indexed, which takes longer than filling a list."""
         slots = (one for one in parse(self.draft.text).slots if not one.is_placeholder)
         return any(not self.draft.chips_in(one.start, one.end) for one in slots) or any(
-            one.kind == "row" and any(map(str.isdecimal, one.tokens.split("\t")))
+            is_written(cell) and cell_text(cell).isdecimal()
             for one in self.draft.paragraphs
+            if one.kind == "row"
+            for cell in split_cells(one)
         )
 
     @cached_property
     def _verdicts(self) -> list[tuple[int, int, CheckedValue]]:
         """The verdict on each value that stands as it was written, with its span in the draft."""
         paper = VerifiedPaper(
-            UploadedReport(self.template), self.draft, self.facts, (), self.answer
+            UploadedReport(plain_document(self.template)), self.draft, self.facts, (), self.answer
         )
         return [
             (start, end, value)
@@ -92,7 +95,7 @@ class PaperRemarks:
 
         A value that was compared is no longer said to have no figure.
         """
-        alignment = Alignment(self.draft.text, composed.text)
+        alignment = Alignment(self.draft.text, composed.text)  # a model's links may have filled it
 
         def in_template(start: int, end: int) -> tuple[int, int]:
             return composed.edited.back(*alignment.span(start, end))

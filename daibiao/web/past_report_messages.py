@@ -5,9 +5,9 @@ from django.http import HttpRequest
 
 from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.creation import ReportStart
+from daibiao.papers.reports.drafts.parsing import UploadedReport
 from daibiao.papers.reports.export.own_file import hidden_content_notice
 from daibiao.papers.reports.queries import period_of
-from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.papers.reports.uploads.renewing.cleanup import is_cut_out
 from daibiao.text.documents.reader_runs import HIDDEN
 from daibiao.text.proofreading.facts import HouseStyle

@@ -232,7 +232,7 @@ def test_report_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> No
     plain.get_by_role("link", name="改文字").click()
     box = plain.get_by_label("正文")
     actual_text = box.input_value()
-    assert "【14#training.sessions】场次" in actual_text
+    assert "14场次" in actual_text
     box.fill(actual_text.replace("二是建好阵地", "二是用好阵地"))
     plain.get_by_role("button", name="保存").click()
     expect(plain.locator("#paper")).to_contain_text("二是用好阵地")

@@ -29,6 +29,7 @@ from tests.stories.report_sheet import (
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
 from tests.support.editor_json import tree_of
+from tests.support.token_lines import tokens_of
 
 FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 <style>p.MsoNormal {mso-style-parent:""}</style></head><body><!--StartFragment-->
@@ -40,7 +41,7 @@ FROM_WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head>
 
 
 def stored() -> list[tuple[str, str]]:
-    return [(p.kind, p.tokens) for p in draft_of_report(Report.objects.latest("pk")).paragraphs]
+    return [(p.kind, tokens_of(p)) for p in draft_of_report(Report.objects.latest("pk")).paragraphs]
 
 
 def is_as_stored(desk: Desk, report: Report) -> bool:

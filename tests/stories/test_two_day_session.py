@@ -10,9 +10,11 @@ from playwright.sync_api import expect
 
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import load_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.congress.models import Session
 from daibiao.records.congress.queries import office_holders
 from daibiao.records.events.models import Event
@@ -156,9 +158,11 @@ def assert_records_agree(session: Session, away: list[int]) -> None:
     }
     assert paid == {(True, Decimal(1)), (False, Decimal("1.5"))}
     template = "人大工作报告\n召开人代会XX次，人代会实到XX人次，作出决议决定XX项。"
-    report = compose(template, load_context(ReportScope(town, Period(FIRST, SECOND)), 2025))
+    report = compose(
+        plain_document(template), load_context(ReportScope(town, Period(FIRST, SECOND)), 2025)
+    )
     assert "召开人代会1次，人代会实到58人次，作出决议决定2项。" in [
-        block.text for block in report.paper.blocks
+        block.text for block in paper_of(report.draft).blocks
     ]
 
 

@@ -21,6 +21,7 @@ from daibiao.core.registers.row_creation import record, record_all
 from daibiao.core.registers.standing import Standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.models import Report
 from daibiao.records.activities.models import Training
 from daibiao.records.congress.models import Session
@@ -153,7 +154,7 @@ def a_report(
 ) -> Report:
     """Create a 2025 report with one computable placeholder and one that has no figure."""
     period = Period(date(2025, 1, 1), date(2025, 12, 31))
-    start = ReportStart(township=town, year=2025, period=period, words=words)
+    start = ReportStart(township=town, year=2025, period=period, template=plain_document(words))
     return start_report(start=start, by=OPERATOR)
 
 

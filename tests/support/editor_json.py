@@ -5,8 +5,9 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.tree import dump_document
+from tests.support.token_lines import read_line
 
 
 def tree_of(draft: Draft) -> dict[str, Any]:

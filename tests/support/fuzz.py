@@ -24,8 +24,11 @@ from hypothesis import strategies as st
 from daibiao.lib.sheets import UnreadableFile, read_bytes
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable
 from daibiao.lib.sheets.table import write as write_sheet
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
+from daibiao.papers.reports.export.file_plan import FilePlan
+from daibiao.papers.reports.export.source_file import SourceFile
 from daibiao.papers.reports.reader.tables.list_shapes import find_list_shapes
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.documents import docx
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import ListRows, NotFillable, Replacement
@@ -136,7 +139,7 @@ def blanks(text: str, cuts: Sequence[tuple[int, bytes]]) -> None:
     _in_time(find_name_blanks, text)
     for file in (whole, _cut_inside(whole, cuts)):
         with suppress(UnreadableDocument):
-            given = read_template(file).text
+            given = parse_file(file).text
             found = [*find_name_blanks(given), *(s for s in find_slots(given) if s.is_placeholder)]
             ones = [Replacement(b.start, b.end, "1") for b in sorted(found, key=lambda b: b.start)]
             with suppress(*([] if file is whole else [NotFillable])):
@@ -176,11 +179,23 @@ def forms(rows: list[list[str]], ending: str, cuts: Sequence[tuple[int, bytes]])
     for file in (whole, _cut(whole, cuts), _cut_inside(whole, cuts, part)):
         begun = time.process_time()
         with suppress(*([] if file is whole else [UnreadableDocument, NotFillable])):
-            text = read_template(file).text
+            upload = parse_file(file)
+            text = upload.text
+            _comes_back(upload)
             for shape in (one for one in find_list_shapes(text) if not one.is_typed):
                 listed = ListRows(text.index("__", shape.rows[0][0].start), [["甲"] * width] * 3)
-                assert read_template(write(file, [], [listed])).text.count("甲") >= 3
+                assert parse_file(write(file, [], [listed])).text.count("甲") >= 3
         assert time.process_time() - begun < SLOWEST
+
+
+def _comes_back(upload: UploadedReport) -> None:
+    """Each line has an origin of its own, the tree holds it, and nothing is to be written."""
+    *lines, _ = upload.document.draft.paragraphs
+    assert len({line.origin for line in lines if line.origin}) == len(lines)
+    assert load_document(dump_document(upload.document)) == upload.document
+    file = SourceFile(upload.document)
+    plan = FilePlan(file, file.draft, (), can_move=True)
+    assert (plan.replacements(), plan.list_rows(), plan.added_lines()) == ([], [], [])
 
 
 def _in_a_sketch(cell: str) -> str:

@@ -15,6 +15,7 @@ UPGRADE_CODE = (
     "daibiao/ops/backup/*.py",
     "daibiao/ops/id_key.py",
     "daibiao/ops/migration_state.py",
+    "daibiao/ops/missing_origins.py",
     "daibiao/ops/repairs.py",
     "daibiao/ops/schema_*.py",
     "daibiao/ops/stored_keys.py",

@@ -20,10 +20,11 @@ from daibiao.core.registers.actions import save
 from daibiao.core.registers.row_creation import record
 from daibiao.core.registers.standing import Standing
 from daibiao.office.dossier.models import Objection
+from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.models import Edition, Template
 from daibiao.papers.reports.signing.sign_off import SignOff, sign_off
-from daibiao.papers.reports.uploads.reader import UploadedReport as Past
 from daibiao.records.events.actions import Mark, call_roll
 from daibiao.records.events.models import Attendance, Event, EventKind
 from daibiao.records.homes.actions import set_standard
@@ -89,7 +90,7 @@ def a_standard_of_the_county(town: Township) -> HomeStandard:
 
 def a_deleted_template(town: Township) -> Template:
     """The same whenever it is asked for."""
-    rest = {"text": "培训XX场次。", "deleted_at": timezone.now()}
+    rest = {"document": dump_document(plain_document("培训XX场次。")), "deleted_at": timezone.now()}
     return Template.with_deleted.get_or_create(township=town, name="旧模板", defaults=rest)[0]
 
 
@@ -98,7 +99,10 @@ def a_template_of_the_county(town: Township) -> Template:
     assert town.county is not None
     known = Template.objects.filter(county=town.county).first()
     return known or save_county_template(
-        county=town.county, name="小结", past=Past("培训XX场次。"), by=OPERATOR
+        county=town.county,
+        name="小结",
+        past=UploadedReport(plain_document("培训XX场次。")),
+        by=OPERATOR,
     )
 
 

@@ -8,11 +8,11 @@ from itertools import accumulate
 from daibiao.county.lists.amounts import as_written, column_total, money_unit
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.filling.lists.layout import money_unit_above
 from daibiao.papers.reports.reader.tables.column_sums import adds_up
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, bare_label, kind_of
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, find_list_shapes
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.documents.file_changes import (
     AddedLine,
@@ -51,7 +51,7 @@ class ListForm:
     @classmethod
     def read(cls, content: bytes) -> ListForm:
         """Raises Refused unless the file is a Word or Excel form with such a list."""
-        upload = read_template(content)
+        upload = parse_file(content)
         shapes = (one for one in find_list_shapes(upload.text) if not one.is_typed)
         shape = next((one for one in shapes if _has_empty_cell(one)), None)
         if shape is None or not upload.is_word_file:
@@ -142,7 +142,8 @@ class ListForm:
 
     def _totals(self, rows: Sequence[Row]) -> Iterator[Replacement]:
         """Yield the sum of each column of counts for the 合计 row; a formula there stays."""
-        total, covered = self.shape.total, {one.at for one in self.upload.carried.held if one.joins}
+        total = self.shape.total
+        covered = {at for at, inset in self.upload.document.draft.insets if inset.joins}
         for column in self.summed_columns if total else ():
             cell = total[min(column, len(total) - 1)]
             is_empty = cell.text in {"", BLANK} and cell.start not in covered

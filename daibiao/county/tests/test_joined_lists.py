@@ -12,7 +12,7 @@ from daibiao.county.lists.form import ListForm, TownRows
 from daibiao.county.lists.senders import find_sender
 from daibiao.lib.refusal import Refused
 from daibiao.ops.cli import main
-from daibiao.papers.reports.uploads.reader import read_template
+from daibiao.papers.reports.drafts.parsing import parse_file
 from tests.support.county_forms import ENDINGS, build_form, rows_in, spare_rows
 
 HEADINGS = "序号|乡镇|建议标题|涉及人数"
@@ -96,7 +96,7 @@ def test_ticks_are_counted_and_the_table_says_whose_its_rows_are(ending: str) ->
     joined = ListForm.read(build_form(PROJECTS, ending)).joined(answers, refused=["表2.docx"])
     assert rows_in(joined, ending)[-1][3:] == ["5", "2"]
     remarks = "注：第1至2行为青山镇，第3行为柳溪乡。\n没有汇总的文件：表2.docx\n"
-    assert read_template(joined).text.endswith(remarks)
+    assert parse_file(joined).text.endswith(remarks)
 
 
 def test_a_word_file_names_its_township_above_its_table() -> None:
@@ -165,7 +165,7 @@ def test_rows_are_numbered_through_and_totalled(ending: str) -> None:
         ["4", "柳溪", "=1+1", ""],
     ]
     assert total[-1] == "27"
-    assert read_template(joined).text.endswith("未报：白石镇\n填表人：\n")
+    assert parse_file(joined).text.endswith("未报：白石镇\n填表人：\n")
 
 
 @pytest.mark.slow

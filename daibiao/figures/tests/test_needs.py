@@ -18,6 +18,8 @@ from daibiao.figures.count import count
 from daibiao.figures.input_columns import OCCASIONAL_FIELDS, input_columns
 from daibiao.figures.needs import UNDECLARED
 from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -25,7 +27,6 @@ from daibiao.papers.reports.models import StatedFact
 from daibiao.papers.reports.queries import load_context, review_of
 from daibiao.papers.reports.tests.drafting import drafted
 from daibiao.papers.reports.totals.counting import totals_of
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.activities.models import Training
 from daibiao.records.events.models import Event
 from daibiao.records.matters.models import Dispute, Opinion, Suggestion
@@ -99,7 +100,7 @@ def test_occasional_fields_exist_in_registers() -> None:
 @pytest.mark.slow
 def test_report_leaves_a_figure_from_an_empty_column_open(town: Township) -> None:
     text = "2024年工作报告\n全年收集群众意见30条，其中道路交通方面的意见12条。"
-    report = compose(text, load_context(ReportScope(town, YEAR), 2025, text=text))
+    report = compose(plain_document(text), load_context(ReportScope(town, YEAR), 2025, text=text))
     assert "收集群众意见5条" in report.edited.text
     assert [blank.why.partition("，")[0] for blank in report.open] == [EMPTY]
 
@@ -173,7 +174,7 @@ def test_a_zero_is_confirmed_withdrawn_and_overtaken(town: Township, client: Cli
     client.post(f"{page}zero/", {"shown_year": "2024"})
     assert known(town, code) == (None, "unknown")
     assert "撤销确认" in client.post(f"{page}zero/", form, follow=True).text
-    report = compose(text, load_context(ReportScope(town, YEAR), 2025, text=text))
+    report = compose(plain_document(text), load_context(ReportScope(town, YEAR), 2025, text=text))
     assert "举办培训0场次" in report.text
     assert "nothing_counted" not in [finding.kind for finding in report.findings]
     client.post(f"{page}zero/", form | {"withdraw": "1"})
@@ -309,7 +310,10 @@ def test_villages_and_communities_are_filled_only_together(
     Village.objects.create(township=town, name="街心社区")
     text = f"2025年工作报告\n全镇辖{words}。"
     assert (
-        "辖3个" in compose(text, load_context(ReportScope(town, YEAR), 2025, text=text)).text
+        "辖3个"
+        in compose(
+            plain_document(text), load_context(ReportScope(town, YEAR), 2025, text=text)
+        ).text
     ) is is_filled
 
 

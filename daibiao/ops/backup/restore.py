@@ -44,6 +44,7 @@ from daibiao.ops.identity import (
     keep_folder_identity,
     require_own_folder,
 )
+from daibiao.ops.missing_origins import add_missing_origins
 from daibiao.ops.repairs import repair_after_migrating
 from daibiao.ops.schema_setup import (
     atomic_schema_change,
@@ -85,6 +86,7 @@ def restore(
         load_tables(backup, progress)
         restore_files(backup, configuration)
         clear_stored_files()  # they were not there yet when the tables were repaired
+        add_missing_origins()
         select_key()
         adopt_restored_database()
     except BaseException:

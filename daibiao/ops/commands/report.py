@@ -32,8 +32,9 @@ from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_sco
 from daibiao.ops.town_arguments import add_town_year, find_town
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
-from daibiao.papers.reports.drafts.conversion import draft_of
-from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.compose import RenewedText
+from daibiao.papers.reports.drafts.draft import MARGIN, Draft
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.export.exporting import export, writer_for
 from daibiao.papers.reports.export.file_plan import CannotCarry
@@ -42,6 +43,7 @@ from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.rows import with_own_rows
 from daibiao.papers.reports.filling.offer_marks import with_offers
+from daibiao.papers.reports.filling.open_blanks import with_open_blanks
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form
 from daibiao.papers.reports.filling.paper_scope import scope_of
 from daibiao.papers.reports.filling.papers_for_each import (
@@ -57,18 +59,11 @@ from daibiao.papers.reports.filling.renewal import (
     with_links,
 )
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
 from daibiao.papers.reports.filling.value_table import ValueRow
 from daibiao.papers.reports.links import NO_LINKS
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
-from daibiao.papers.reports.uploads.reader import (
-    UploadedReport,
-    read_template,
-    read_uploaded_report,
-)
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import as_json
 from daibiao.text.documents.blanks import BLANK
@@ -141,12 +136,12 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     _validate(args)
     town = find_town(args.town)
     announce("正在读台账、填数", args)
-    past = read_template(args.file)
+    past = parse_file(args.file)
     _require_fitting_format(past, args)
     chosen = _scope(town, args, past.text)
-    form = open_form(past.text, past.carried, chosen.scope, Author.operator())
+    form = open_form(past.document, chosen.scope, Author.operator())
     report, context, notices = _fill(past, form, chosen, args)
-    draft, linked = draft_of(report, form.structure), None
+    draft, linked = report.draft, None
     if args.sheet or args.answer or args.model:
         linking = UnstoredLinking(draft, ReportFacts(chosen.scope))
         answer = obtain_answer(linking, args)
@@ -158,7 +153,7 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     write = partial(_write, past=past, layout=args.layout, notices=notices)
     links = linked.links if linked else NO_LINKS
     if args.each:
-        places = places_of_template(form.text, draft)
+        places = with_open_blanks(report.document).with_text(draft).places
         settled = SettledPaper(draft, ReportFacts(chosen.scope), links, places, Author.operator())
         papers = [_with_own_lists(one, form, chosen) for one in settled.papers()]
         ending = past.ending if args.layout == "own" else "docx"
@@ -215,11 +210,11 @@ def _fill(
     """Return the filled text, what was counted for it, and the notices so far."""
     job = template_job(past.text, args.year, is_own_file=past.is_word_file, is_asked=args.renew)
     labelled = SubjectColumns(ReportFacts(chosen.scope), Author.operator()).edits
-    job = replace(job, labelled=labelled, chosen=form.chosen)
-    report, context = renew_for(chosen.scope, args.year, form.text, form.structure.pictures, job)
+    job = replace(job, labelled=labelled)
+    report, context = renew_for(chosen.scope, args.year, form.document, job)
     notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
     notices += filter(None, [hidden_content_notice(past.package)]) if past.is_word_file else ()
-    has_edits = form.lists or any(piece.edit for piece in report.edited.pieces)
+    has_edits = form.lists or report.edits
     if job.renews is False and not has_edits:
         notices.append("文件里没有要填的空，没有改动。要按台账更新写好的数字，请加 --renew。")
     return report, context, notices
@@ -262,9 +257,11 @@ def _write(
 
 def _in_plain_offsets(document: dict[str, Any], past: UploadedReport, file: Path) -> dict[str, Any]:
     """Return the document with the offsets of `slots`, where an empty cell takes no room."""
-    if past.ending == "xlsx" or (BLANK not in past.text and not past.carried.margins):
+    paragraphs = past.document.draft.paragraphs
+    has_margins = any(one.kind == MARGIN and one.text.strip() for one in paragraphs)
+    if past.ending == "xlsx" or not (BLANK in past.text or has_margins):
         return document
-    alignment = Alignment(past.text, read_uploaded_report(file).text)
+    alignment = Alignment(past.text, parse_file(file, with_blanks=False).text)
     for place in (
         *document["bound"],
         *document["open"],
@@ -312,7 +309,7 @@ def build_document(draft: Draft, past: UploadedReport, highlighted: Spans = ()) 
 
 def document(report: RenewedText, context: ReportContext, out: Path) -> dict[str, Any]:
     def given(start: int, end: int) -> dict[str, Any]:
-        return dict(zip(("start", "end"), report.tidy.back(start, end), strict=True))
+        return dict(zip(("start", "end"), report.tidied.back(start, end), strict=True))
 
     return {
         "out": str(out),
@@ -322,7 +319,7 @@ def document(report: RenewedText, context: ReportContext, out: Path) -> dict[str
             for o in report.open
         ],
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
-        "tidied": report.tidy.done,
+        "tidied": report.tidy_notices,
     }
 
 
@@ -385,7 +382,7 @@ def print_summary(
     filled += len(linked.filled) if linked else 0
     print_line(f"取自台账的数字 {filled} 处，还空着 {len(report.open) + lists.open_count} 处")
     print_line(f"要看的 {len(report.findings)} 处")
-    if is_tidied and report.tidy.done:
-        print_line(f"原稿整理过：{'，'.join(report.tidy.done)}")
+    if is_tidied and report.tidy_notices:
+        print_line(f"原稿整理过：{'，'.join(report.tidy_notices)}")
     for finding in report.findings:
         progress(f"要看  {finding.quote}  {finding.message}")

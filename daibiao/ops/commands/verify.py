@@ -19,9 +19,9 @@ from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.scope_options import add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.verification import verify_upload
-from daibiao.papers.reports.uploads.reader import read_uploaded_report
 from daibiao.text.prose.document import parse
 
 
@@ -43,7 +43,7 @@ def run(args: argparse.Namespace) -> int:
     validate_link_options(args)
     town = find_town(args.town)
     announce("正在对照台账核对", args)
-    upload = read_uploaded_report(args.file)
+    upload = parse_file(args.file, with_blanks=False)
     chosen = choose_scope(town, args, upload.text)
     paper = verify_upload(upload, ReportFacts(chosen.scope))
     paper = replace(paper, remarks=(*chosen.notices, *paper.remarks))

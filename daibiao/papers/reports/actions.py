@@ -20,9 +20,8 @@ from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, w
 from daibiao.papers.reports.drafts.chip_values import (
     number_of,
 )
-from daibiao.papers.reports.drafts.conversion import chip_and_unit
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip, chip_and_unit
 from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix

@@ -17,9 +17,10 @@ from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.number_links import link_numbers
-from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_of
+from daibiao.papers.reports.drafts.compose import RenewalOptions, is_template
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -38,18 +39,15 @@ from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.settings import dump_lists
+from daibiao.papers.reports.filling.open_blanks import with_open_blanks
 from daibiao.papers.reports.filling.opened_form import OpenedForm, open_form, with_period_in_title
 from daibiao.papers.reports.filling.renewal import renew_for, renew_report, template_job
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import places_of_template
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import ReportSpan, custom_span
 from daibiao.papers.reports.queries import draft_of_report, earlier_of
-from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.uploads.renewing.compose import RenewalOptions, is_template
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.carry_over import carry_over
 from daibiao.papers.reports.writing.outlines.described import OTHER, described_form
@@ -61,13 +59,15 @@ from daibiao.text.prose.cells import is_blank_cell, tables_in
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.reported_year import Basis
 
+NO_TEMPLATE = Document(Draft(()))
+
 
 @dataclass(frozen=True, kw_only=True)
 class ReportStart:
     """The request for a new report of a town or county.
 
-    It starts from an `earlier` report of the same place, the `words` of a file or a built-in
-    `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
+    It starts from an `earlier` report of the same place, a file's `template` or a built-in
+    `form`; otherwise it has only a title, which names `span`.
     `pictures` and `word_file` are stored attachments, and `brought` an upload's pictures by digest.
     `book` and `row` are the register and row of the event, deputy, group or home that it is about.
 
@@ -83,8 +83,7 @@ class ReportStart:
     year: int
     period: Period
     earlier: Report | None = None
-    words: str = ""
-    carried: SourceStructure = NO_STRUCTURE
+    template: Document = NO_TEMPLATE
     pictures: Iterable[Attachment] = ()
     brought: Mapping[str, Picture] = field(default_factory=dict)
     word_file: Attachment | None = None
@@ -101,6 +100,10 @@ class ReportStart:
     only_fills: bool = False
     is_borrowed: bool = False
     pattern: str = ""
+
+    @property
+    def words(self) -> str:
+        return self.template.draft.text
 
     @property
     def source(self) -> PaperSource:
@@ -149,8 +152,8 @@ def start_report(*, start: ReportStart, by: Author) -> Report:
         raise NotAllowed(NotAllowed.__doc__)
     with snapshot():
         scope = ReportScope(report.place, start.period, start.book, start.row)
-        form = open_form(start.words, start.carried, scope, by)
-        drafted = _initial_draft(start, form, scope, by)
+        form = open_form(start.template, scope, by)
+        made_from, drafted = _initial_draft(start, form, scope, by)
         generated = {sentence.identity for sentence in sentences_of(drafted.draft)}
         if start.form in BY_SLUG and not (start.earlier or start.for_model):
             drafted = with_stored_items(BY_SLUG[start.form], drafted)
@@ -160,8 +163,8 @@ def start_report(*, start: ReportStart, by: Author) -> Report:
         notes = unmarked_notes(sentences_of(draft) if is_checked else quoted)
         if start.written:
             draft, notes = link_numbers(draft, notes, FactBook(drafted.facts))
-        places = places_of_template(form.text, draft) if start.words else []
-        document = _with_lists(report, form, Document(draft, (*places,), (*notes,)), scope)
+        rest = replace(made_from.with_text(draft), notes=(*notes,))
+        document = _with_lists(report, form, with_open_blanks(rest) if start.words else rest, scope)
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.register_slug, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
@@ -207,14 +210,11 @@ def _from_own_file(start: ReportStart) -> ReportStart:
     package = read_word_file(earlier)
     if package is None:
         return start
-    upload = read_template(package)
     span = start.span or custom_span(start.period.first, start.period.last)
-    words, structure = with_period_in_title(upload.text, upload.carried, span)
     return replace(
         start,
         earlier=None,
-        words=words,
-        carried=structure,
+        template=with_period_in_title(parse_file(package).document, span),
         pictures=picture_files(earlier).values(),
         word_file=word_file_of(earlier),
         only_fills=True,
@@ -225,22 +225,27 @@ def _from_own_file(start: ReportStart) -> ReportStart:
 
 def _initial_draft(
     start: ReportStart, form: OpenedForm, scope: ReportScope, by: Author
-) -> DraftedPaper:
-    place = scope.place
+) -> tuple[Document, DraftedPaper]:
+    """Return the document whose fields and origins the new paper takes over, and that paper."""
     if start.written:
-        return DraftedPaper(hide_in_draft(start.written, mask_id_numbers), recent_facts(scope))
-    facts = ReportFacts(scope)
+        draft = hide_in_draft(start.written, mask_id_numbers)
+        return Document(draft), DraftedPaper(draft, recent_facts(scope))
     if start.earlier:
-        return _from_earlier(start.earlier, start.year, scope)
-    if start.words:
-        job = replace(start.job, labelled=SubjectColumns(facts, by).edits, chosen=form.chosen)
-        composed, _ = renew_for(scope, start.year, form.text, form.structure.pictures, job)
-        draft = draft_of(composed, form.structure)
-        reported = parse(composed.template).reported_year() or start.year
-        is_past = (reported < start.year and not scope.is_several_years) or MARK in draft.text
-        if is_past and job.renews is not False and not is_template(composed.template):
-            draft = with_shortcomings_marked(with_current_occasion(draft, facts))
-        return DraftedPaper(draft, facts)
+        earlier = Document(draft_of_report(start.earlier))
+        return earlier, _from_earlier(start.earlier, start.year, scope)
+    if not start.words:
+        return NO_TEMPLATE, _from_records(start, scope)
+    facts = ReportFacts(scope)
+    job = replace(start.job, labelled=SubjectColumns(facts, by).edits)
+    composed, _ = renew_for(scope, start.year, form.document, job)
+    draft, reported = composed.draft, parse(composed.template).reported_year() or start.year
+    is_past = (reported < start.year and not scope.is_several_years) or MARK in draft.text
+    if is_past and job.renews is not False and not is_template(composed.template):
+        draft = with_shortcomings_marked(with_current_occasion(draft, facts))
+    return composed.document, DraftedPaper(draft, facts)
+
+
+def _from_records(start: ReportStart, scope: ReportScope) -> DraftedPaper:
     if start.form == OTHER.slug:
         sheet = CurrentFactSheet.of_paper(
             described_form(start.about, start.book, start.requirement), scope
@@ -250,8 +255,8 @@ def _initial_draft(
     if start.form in BY_SLUG:
         return draft_paper(BY_SLUG[start.form], scope, start.length)
     span = start.span or custom_span(start.period.first, start.period.last)
-    title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
-    return DraftedPaper(Draft((Paragraph("title", title),)), facts)
+    title = (chip(TOWN_FIGURE, scope.place.name), start.name or f"{span.title}报告")
+    return DraftedPaper(Draft((Paragraph("title", title),)), ReportFacts(scope))
 
 
 def _from_earlier(report: Report, year: int, scope: ReportScope) -> DraftedPaper:

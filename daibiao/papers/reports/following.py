@@ -102,7 +102,7 @@ def preview_records(report: Report) -> None:
 
 def preview_version(report: Report) -> int:
     """Return the version under which the report's text is shown while it is not stored."""
-    text = "\n".join(paragraph.tokens for paragraph in draft_of_report(report).paragraphs)
+    text = repr([paragraph.pieces for paragraph in draft_of_report(report).paragraphs])
     return PREVIEW_VERSIONS[crc32(text.encode()) % len(PREVIEW_VERSIONS)]
 
 

@@ -35,14 +35,18 @@ class NotDeleted(models.Manager[RowT]):
         return super().get_queryset().filter(deleted_at=None)
 
 
-class Template(SealingModel):
-    """A past report as plain text, to be renewed with current numbers.
+def empty_document() -> dict[str, Any]:
+    return {"type": "doc", "content": []}
 
-    `headings` maps line numbers to Word's heading levels. `beside` holds the positions of pictures
-    and notes (`uploads/structure.py`); the pictures are attachments of this row. A county's
+
+class Template(SealingModel):
+    """A past report or a form, to be renewed or filled with current numbers.
+
+    `document` is the file as it was parsed (`drafts/parsing.py`), without residents' names; the
+    pictures are attachments of this row. A county's
     template is offered to all its towns, which own the reports started from it. `is_borrowed`
-    is None unless the clerk said whose text it is. A county's form has its `form_key`, and the
-    `lists` and other `cells` as the county has linked them (`filling/county_links.py`).
+    is None unless the clerk said whose text it is. A county's form has its `form_key`, and its
+    `lists` and cells as the county has linked them (`filling/county_links.py`).
     """
 
     township = models.ForeignKey(
@@ -52,13 +56,10 @@ class Template(SealingModel):
         County, verbose_name="县", on_delete=models.CASCADE, null=True, blank=True
     )
     name = models.CharField("名称", max_length=100)
-    text = models.TextField("正文")
-    headings = models.JSONField("标题级别", default=dict, blank=True)
-    beside = models.JSONField("图片和脚注的位置", default=dict, blank=True)
+    document = models.JSONField("正文", default=empty_document)
     is_borrowed = models.BooleanField("借来的", null=True, blank=True)
     form_key = models.CharField("表的特征", max_length=32, blank=True, default="")
     lists = models.JSONField("各行各列的对应", default=list, blank=True)
-    cells = models.JSONField("哪一格填哪个数", default=list, blank=True)
     kept_at = models.DateTimeField("收入时间", auto_now_add=True)
     deleted_at = models.DateTimeField("删除时间", null=True, blank=True)
 
@@ -150,10 +151,6 @@ class ApprovalStep(models.TextChoices):
     REMARKED = "remarked", "写了意见"
     RETURNED = "returned", "退回修改"
     AGREED = "agreed", "已同意"
-
-
-def empty_document() -> dict[str, Any]:
-    return {"type": "doc", "content": []}
 
 
 class Report(SealingModel):

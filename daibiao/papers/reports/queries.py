@@ -30,7 +30,7 @@ from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, ROWS, Draft, chip
 from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
-from daibiao.papers.reports.drafts.from_earlier import EarlierReport
+from daibiao.papers.reports.drafts.from_earlier import NONE_LISTED, EarlierReport
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.review import DraftReview, review, text_to_bind
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
@@ -39,6 +39,7 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
+from daibiao.papers.reports.export.templates import text_of_template
 from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
 from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.recent import recent_facts
@@ -54,7 +55,6 @@ from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.town_names import load_place_names
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, KnownNames
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.values import format_value
@@ -451,6 +451,6 @@ def is_borrowed(template: Template) -> bool:
     """
     if template.is_borrowed is not None or template.township is None:
         return bool(template.is_borrowed)
-    ours = template.township.name
-    writer, title = source_town_of(template.text, ours), template.text.strip().partition("\n")[0]
+    ours, text = template.township.name, text_of_template(template)
+    writer, title = source_town_of(text, ours), text.strip().partition("\n")[0]
     return writer != ours and bool(writer or any(b.kind == "town" for b in find_name_blanks(title)))

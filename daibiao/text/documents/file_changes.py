@@ -55,15 +55,14 @@ class ListRows:
 class AddedLine:
     """A new paragraph or row behind the line `after` (-1: at the top), formatted like `model`.
 
-    So many `pictures` stand between that line and this one. One that `is_moved` is the model
-    itself, which leaves its old place; then replacements give its words, and not `text`.
+    One that `is_moved` is the model itself, which leaves its old place; then replacements give its
+    words, and `text` only tells a row from a paragraph.
     """
 
     after: int
     model: int
     text: str = ""
     highlighted: Spans = ()
-    pictures: int = 0
     is_moved: bool = False
 
     @property

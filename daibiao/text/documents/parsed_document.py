@@ -1,9 +1,12 @@
 """The result of reading a document: its plain text, with structure and omissions."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
+from typing import NamedTuple
 
+from daibiao.text.documents.ooxml import Node
 from daibiao.text.documents.paper import Join
 from daibiao.text.documents.reader_insets import (
     INSET_MARK,
@@ -12,8 +15,8 @@ from daibiao.text.documents.reader_insets import (
     Margin,
     Note,
     Omission,
+    WordLine,
 )
-from daibiao.text.documents.reader_paragraphs import OutlineHeading
 
 MAX_QUOTE_CHARS = 30
 _MEASURES = {
@@ -24,6 +27,19 @@ _MEASURES = {
     "页眉文字": "处",
     "页脚文字": "处",
 }
+
+
+class Origin(NamedTuple):
+    """Where a line begins in a Word or Excel file.
+
+    `part` names an XML file of the package: document, header1, sheet2. `element` counts its
+    paragraphs or a sheet's rows from 0; a table row in Word has the number of its first paragraph.
+    Where that element gives several lines, `offset` counts the characters before this one.
+    """
+
+    part: str
+    element: int
+    offset: int = 0
 
 
 @dataclass(frozen=True)
@@ -40,7 +56,8 @@ class ParsedDocument:
     """`headings` are the levels that Word gave to lines, `notes` the lines that are footnotes;
 
     lines are counted from 0. The title is no heading, whatever its style. `margins` are the lines
-    of headers and footers, which only a file that is read for filling has.
+    of headers and footers, which only a file that is read for filling has. Only a Word or Excel
+    file has `origins`, one for each line.
     """
 
     text: str
@@ -51,6 +68,7 @@ class ParsedDocument:
     notice: str = ""  # what the format as a whole does not give
     package: bytes = field(default=b"", compare=False, repr=False)  # the .docx with the pictures
     margins: tuple[int, ...] = ()
+    origins: tuple[Origin, ...] = ()
 
     @property
     def lacks_text(self) -> bool:
@@ -67,13 +85,38 @@ def document_from_lines(lines: Sequence[str], collector: InsetCollector) -> Pars
         headings={
             number: line.level
             for number, line in enumerate(lines)
-            if isinstance(line, OutlineHeading) and number != first
+            if isinstance(line, WordLine) and line.level and number != first
         },
         notes=tuple(number for number, line in enumerate(lines) if isinstance(line, Note)),
         margins=tuple(number for number, line in enumerate(lines) if isinstance(line, Margin)),
         insets=tuple(_insets(text, collector.insets)),
         lost=tuple(collector.lost),
     )
+
+
+def word_origins(lines: Sequence[str], roots: Mapping[str, Node]) -> tuple[Origin, ...]:
+    """Return each line's origin. A floating picture or embedded HTML continues the line above."""
+    numbers = {
+        paragraph: (name, number)
+        for name, root in roots.items()
+        for number, paragraph in enumerate(root.iter("{*}p"))
+    }
+    elements, last = [], (next(iter(roots)), 0)
+    for line in lines:
+        if isinstance(line, WordLine) and line.paragraph is not None:
+            last = numbers[line.paragraph]
+        elements.append(last)
+    return origins_of([line.replace(INSET_MARK, "") for line in lines], elements)
+
+
+def origins_of(lines: Sequence[str], elements: Iterable[tuple[str, int]]) -> tuple[Origin, ...]:
+    """Return each line's origin, given the path of its part and the number of its element."""
+    origins, sizes = [], Counter[tuple[str, int]]()
+    for line, (path, number) in zip(lines, elements, strict=True):
+        part = path.rpartition("/")[2].removesuffix(".xml")
+        origins.append(Origin(part, number, sizes[part, number]))
+        sizes[part, number] += len(line) + 1
+    return tuple(origins)
 
 
 def _insets(text: str, items: Sequence[EmbeddedPicture | Join | None]) -> Iterator[Inset]:

@@ -15,7 +15,7 @@ from daibiao.lib.file_content import (
 )
 from daibiao.text.documents.blanks import mark_empty_cells
 from daibiao.text.documents.errors import UnreadableDocument
-from daibiao.text.documents.parsed_document import ParsedDocument, document_from_lines
+from daibiao.text.documents.parsed_document import ParsedDocument, document_from_lines, word_origins
 from daibiao.text.documents.reader_doc import (
     convert_to_docx,
     convert_to_xlsx,
@@ -112,7 +112,9 @@ def _parse_by_signature(data: bytes, *, with_blanks: bool) -> ParsedDocument:
 
 
 def _docx(data: bytes, *, with_blanks: bool) -> ParsedDocument:
-    return replace(document_from_lines(*docx_lines(data, with_blanks=with_blanks)), package=data)
+    lines, collector = docx_lines(data, with_blanks=with_blanks)
+    origins = word_origins(lines, collector.roots)
+    return replace(document_from_lines(lines, collector), package=data, origins=origins)
 
 
 def _ole(data: bytes, *, with_blanks: bool) -> ParsedDocument:

@@ -68,7 +68,7 @@ def _margin_lines(part: Node, collector: InsetCollector) -> Iterator[Margin]:
             collector.begin(paragraph)
             sources = [*read_sources(paragraph, collector)]
             collector.sources += sources
-            yield Margin(re.sub("[\t\n]", " ", words_of(sources, collector)))
+            yield Margin(re.sub("[\t\n]", " ", words_of(sources, collector)), paragraph)
 
 
 def _margin_texts(paragraph: Node) -> Iterator[str]:
@@ -102,7 +102,7 @@ def _own_nodes(node: Node) -> Iterator[Node]:
 def docx_lines(data: bytes, *, with_blanks: bool = False) -> tuple[list[str], InsetCollector]:
     """Return one line per paragraph, and the collected insets.
 
-    Raises UnreadableDocument. Each heading is an `OutlineHeading`, each footnote a `Note`.
+    Raises UnreadableDocument. A line that has a paragraph is a `WordLine`, a footnote a `Note`.
     `with_blanks`, gaps and empty cells read as underscores, and each `Margin` follows the text.
     """
     try:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+from typing import Self
 
 from daibiao.text.documents.blanks import Source
 from daibiao.text.documents.ooxml import Node, attribute, child, local_name, value
@@ -39,13 +40,30 @@ class Omission:
     is_body: bool = False
 
 
-class Note(str):
+class WordLine(str):
+    """A line of a Word file's text, and the `paragraph` element in which it begins.
+
+    Word shows one with a `level`, 1 to 4, in its outline, whatever its words look like.
+    """
+
+    __slots__ = ("level", "paragraph")
+
+    level: int
+    paragraph: Node | None
+
+    def __new__(cls, words: str, paragraph: Node | None, level: int = 0) -> Self:
+        line = super().__new__(cls, words)
+        line.paragraph, line.level = paragraph, level
+        return line
+
+
+class Note(WordLine):
     """The words of a footnote, or of a note at the end."""
 
     __slots__ = ()
 
 
-class Margin(str):
+class Margin(WordLine):
     """The words of a paragraph in a header or footer."""
 
     __slots__ = ()
@@ -161,7 +179,8 @@ class InsetCollector:
         notes_due, self._pending_notes = self._pending_notes, []
         self.depth, self._is_in_a_note = 1, True
         for note in notes_due:
-            yield Note(" ".join(filter(None, (line.strip() for line in lines(note)))))
+            words = " ".join(filter(None, (line.strip() for line in lines(note))))
+            yield Note(words, next(note.iter("{*}p"), None))
         self.depth, self._is_in_a_note = 0, False
 
 

@@ -9,7 +9,13 @@ from daibiao.text.documents.blanks import Source, mark_gaps
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.ooxml import Node, attribute, child, children, local_name
 from daibiao.text.documents.reader_html import html_lines, is_html
-from daibiao.text.documents.reader_insets import INLINE_TAGS, INSET_MARK, InsetCollector, Omission
+from daibiao.text.documents.reader_insets import (
+    INLINE_TAGS,
+    INSET_MARK,
+    InsetCollector,
+    Omission,
+    WordLine,
+)
 from daibiao.text.documents.reader_numbering import ListNumbering
 from daibiao.text.documents.reader_runs import to_superscript
 from daibiao.text.documents.reader_tables import is_frame, rows
@@ -19,19 +25,6 @@ MAX_FIELD_RUNS = 12  # from the beginning of a form field to the last of its spa
 # words that are struck out, moved away, or shown a second time for old programs
 _SKIPPED = {"del", "moveFrom", "Fallback", "pPr", "rPr", "instrText", "delText"}
 _SIGNS = {"tab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-", "softHyphen": ""}
-
-
-class OutlineHeading(str):
-    """A line that Word shows in its outline, at `level` 1 to 4, whatever its words look like."""
-
-    __slots__ = ("level",)
-
-    def __new__(cls, words: str, level: int) -> OutlineHeading:
-        heading = super().__new__(cls, words)
-        heading.level = level
-        return heading
-
-    level: int
 
 
 def lines(node: Node, numbering: ListNumbering, collector: InsetCollector) -> Iterator[str]:
@@ -92,7 +85,7 @@ def _paragraph(
     level = 0 if is_empty else numbering.level(nodes[-1])
     collector.sources += [Source(None, label), *sources]
     for line in f"{label}{words}".split("\n"):
-        yield OutlineHeading(line, level) if level else line
+        yield WordLine(line, nodes[-1], level)
 
 
 def words_of(sources: Sequence[Source], collector: InsetCollector) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from daibiao.text.documents.blanks import BLANK, Source, find_blank_cells
 from daibiao.text.documents.ooxml import Node, attribute, child, children, local_name, value
 from daibiao.text.documents.paper import Join
-from daibiao.text.documents.reader_insets import INSET_MARK, InsetCollector
+from daibiao.text.documents.reader_insets import INSET_MARK, InsetCollector, WordLine
 from daibiao.text.documents.reader_runs import HIDDEN
 
 MAX_COLUMNS = 64  # Word has no more
@@ -25,6 +25,7 @@ def rows(
     """
     all_rows = {row: [*_cell_spans(row)] for row in _unwrapped_children(table, "tr")}
     columns = _columns(table, all_rows.values())
+    shown: list[Node] = []
     grid: list[list[str | None]] = []
     empty: dict[tuple[int, int], Source] = {}
     for row, spans in all_rows.items():
@@ -45,16 +46,18 @@ def rows(
             for _ in range(len(cells), columns[end]):
                 collector.add_inset(Join.LEFT)
                 cells.append(None)
+        shown.append(row)
         grid.append(cells)
     if collector.with_blanks:
         for number, column in [*find_blank_cells(grid)]:
             if source := empty.get((number, column)):
                 grid[number][column] = source.text = BLANK
-    for cells in grid:
+    for row, cells in zip(shown, grid, strict=True):
         line = "\t".join(INSET_MARK if cell is None else cell for cell in cells).rstrip("\t")
         # its tab keeps a row in the table though only its first cell is filled
         has_cells = cells[1:] and (line or collector.with_blanks)
-        yield from (f"{line}\t" if has_cells and "\t" not in line else line).split("\n")
+        for words in (f"{line}\t" if has_cells and "\t" not in line else line).split("\n"):
+            yield WordLine(words, next(row.iter("{*}p"), None))
 
 
 def _words_of_cell(cell: Node, lines: Sequence[str], collector: InsetCollector) -> str:

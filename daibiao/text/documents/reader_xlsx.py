@@ -20,7 +20,7 @@ from daibiao.lib.sheets.sheet_xml import (
 )
 from daibiao.lib.sheets.zipped import CORRUPTION_ERRORS
 from daibiao.text.documents.errors import UnreadableDocument
-from daibiao.text.documents.parsed_document import Inset, ParsedDocument
+from daibiao.text.documents.parsed_document import Inset, ParsedDocument, origins_of
 from daibiao.text.documents.sheet_layout import SheetLine, ShownSheet, Spot, lines_of_sheet
 
 MAX_WORKBOOK_BYTES = 5_000_000
@@ -50,7 +50,10 @@ def read_workbook(data: bytes) -> ParsedDocument:
             if index in line.joins:
                 insets.append(Inset(at, None, line.joins[index]))
             at += len(cell) + 1
-    return ParsedDocument(text_of_lines(lines), insets=tuple(insets), package=data)
+    with edit_workbook(data) as workbook:
+        rows = [(workbook.sheet_parts[line.sheet], line.row) for line in lines]
+    origins = origins_of([line.text for line in lines], rows)
+    return ParsedDocument(text_of_lines(lines), insets=tuple(insets), package=data, origins=origins)
 
 
 def text_of_lines(lines: Sequence[SheetLine]) -> str:

@@ -2,6 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from itertools import groupby
 
 from daibiao.lib.sheets import UnreadableFile
@@ -15,6 +16,8 @@ from daibiao.text.documents.reader_xlsx import workbook_lines
 from daibiao.text.documents.sheet_cells import SheetCell, require_shown, write_cells
 from daibiao.text.documents.sheet_layout import SheetLine
 
+_read_once = lru_cache(maxsize=1)(workbook_lines)  # all copies of a template share its lines
+
 
 def fill_workbook(
     package: bytes,
@@ -27,7 +30,7 @@ def fill_workbook(
     The result is read again, so that a file never shows anything but what was asked for.
     Raises NotFillable, UnreadableDocument.
     """
-    plan = _SheetPlan(workbook_lines(package), lists, added)
+    plan = _SheetPlan(_read_once(package), lists, added)
     cells = [*plan.own_cells(replacements), *plan.listed_cells(), *plan.added_cells()]
     try:
         with edit_workbook(package) as workbook:

@@ -19,7 +19,7 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.parsed_document import document_from_lines
 from daibiao.text.documents.reader_docx import MAX_UNPACKED_BYTES, docx_lines
-from daibiao.text.documents.word_filling import find_origins
+from daibiao.text.documents.word_filling import locate_characters
 
 AUTHOR = "代表之家"
 _ANCHORS = ".//w:commentRangeStart | .//w:commentRangeEnd | .//w:commentReference"
@@ -75,7 +75,7 @@ def _places_in(package: bytes, document: Any) -> tuple[list[Any], str, list[int]
     twins = dict(zip(body.iter("{*}t"), document.element.iter("{*}t"), strict=True))
     starts: dict[Any, int] = {}
     read, offsets, size = [], [], 0
-    for character, origin in zip(text, find_origins(text, collector.sources), strict=True):
+    for character, origin in zip(text, locate_characters(text, collector.sources), strict=True):
         node = twins.get(origin[0].node) if origin and origin[0].node is not None else None
         if origin and node is not None and node.text:
             if node not in starts:

@@ -2,10 +2,12 @@
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import replace
+from functools import lru_cache
 from io import BytesIO
+from typing import NamedTuple
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 from zlib import error as ZlibError  # noqa: N812 - it is a class
 
@@ -18,8 +20,8 @@ from daibiao.text.documents.ooxml import Node, children, local_name
 from daibiao.text.documents.parsed_document import document_from_lines
 from daibiao.text.documents.read_back import Cells, edited_lines, expected_lines, require_same_cells
 from daibiao.text.documents.reader_docx import MAX_UNPACKED_BYTES, docx_lines
-from daibiao.text.documents.reader_insets import INSET_MARK
-from daibiao.text.documents.word_lines import LineOrigins, Origin, add_lines
+from daibiao.text.documents.reader_insets import INSET_MARK, WordLine
+from daibiao.text.documents.word_lines import Character, LineElements, add_lines
 from daibiao.text.documents.word_rows import renumber_shapes, write_in_column, write_list
 from daibiao.text.documents.word_runs import release_control, writable_words, write_words
 
@@ -28,6 +30,15 @@ _ANCHORED = frozenset(
     {"sectPr", "drawing", "pict", "object", "fldChar", "vMerge", "footnoteReference"}
     | {"bookmarkStart", "bookmarkEnd", "commentRangeStart", "commentRangeEnd", "endnoteReference"}
 )
+
+
+class _ReadFile(NamedTuple):
+    """A Word file's `text` and `lines`, the source of each character, and its `parts` by name."""
+
+    text: str
+    lines: Sequence[str]
+    characters: Sequence[Character | None]
+    parts: Mapping[str, Node]
 
 
 def replace_words(
@@ -43,11 +54,10 @@ def replace_words(
     """
     if not (replacements or lists or added):
         return package
-    read, collector = docx_lines(package, with_blanks=True)
-    text = document_from_lines(read, collector).text
-    lines, origins = text.split("\n"), find_origins(text, collector.sources)
-    elements, starts = LineOrigins(lines, origins), starts_of(lines)
-    document = next(iter(collector.roots.values()))
+    text, read, origins, parts = _editable_copy(_read_once(package))
+    lines = text.split("\n")
+    elements, starts = LineElements(read, origins), starts_of(lines)
+    document = next(iter(parts.values()))
     changed: dict[int, Sequence[Cells]] = {
         number: [cells] for number, cells in edited_lines(lines, replacements).items()
     }
@@ -69,13 +79,36 @@ def replace_words(
         changed[first] = listed.rows
     if lists or added:
         renumber_shapes(document)
-    filled = pack(package, {name: root for name, root in collector.roots.items() if root in roots})
+    filled = pack(package, {name: root for name, root in parts.items() if root in roots})
     read_again = document_from_lines(*docx_lines(filled, with_blanks=True)).text
     require_same_cells([*expected_lines(lines, changed, added)], read_again)
     return filled
 
 
-def _first_row(listed: ListRows, origins: Sequence[Origin | None]) -> Node:
+@lru_cache(maxsize=1)
+def _read_once(package: bytes) -> _ReadFile:
+    """Return the parsed file, which nobody may change: all copies of a template share it."""
+    lines, collector = docx_lines(package, with_blanks=True)
+    text = document_from_lines(lines, collector).text
+    return _ReadFile(text, lines, locate_characters(text, collector.sources), collector.roots)
+
+
+def _editable_copy(file: _ReadFile) -> _ReadFile:
+    parts = {name: deepcopy(root.getroottree()).getroot() for name, root in file.parts.items()}
+    twins: dict[Node | None, Node] = {}
+    for name, root in file.parts.items():
+        twins |= zip(root.iter(), parts[name].iter(), strict=True)
+    read = {character[0] for character in file.characters if character}
+    sources = {source: replace(source, node=twins.get(source.node)) for source in read}
+    lines = [
+        WordLine(line, twins.get(line.paragraph)) if isinstance(line, WordLine) else line
+        for line in file.lines
+    ]
+    characters = [one and (sources[one[0]], one[1]) for one in file.characters]
+    return _ReadFile(file.text, lines, characters, parts)
+
+
+def _first_row(listed: ListRows, origins: Sequence[Character | None]) -> Node:
     """Return the table row in which a list begins. Raises NotFillable."""
     origin = origins[listed.start]
     node = origin[0].node if origin else None
@@ -86,7 +119,7 @@ def _first_row(listed: ListRows, origins: Sequence[Origin | None]) -> Node:
 
 
 def _replace_in_place(
-    replacements: Sequence[Replacement], text: str, origins: Sequence[Origin | None]
+    replacements: Sequence[Replacement], text: str, origins: Sequence[Character | None]
 ) -> set[Node]:
     """Write the replacements into the runs that they cover, and return the parts that changed."""
     edits: dict[Source, list[str]] = {}
@@ -109,7 +142,7 @@ def _replace_in_place(
     return roots
 
 
-def find_origins(text: str, sources: Iterable[Source]) -> list[Origin | None]:
+def locate_characters(text: str, sources: Iterable[Source]) -> list[Character | None]:
     """Return where each character of the text was read.
 
     The text has the characters of its sources in their order. Only white space differs: the reader
@@ -121,7 +154,7 @@ def find_origins(text: str, sources: Iterable[Source]) -> list[Origin | None]:
         for index, character in enumerate(source.text)
         if character != INSET_MARK
     ]
-    origins: list[Origin | None] = []
+    origins: list[Character | None] = []
     at = 0
     for character in text:
         while at < len(read) and _sign(read[at]).isspace() and not character.isspace():
@@ -132,12 +165,12 @@ def find_origins(text: str, sources: Iterable[Source]) -> list[Origin | None]:
     return origins
 
 
-def _sign(origin: Origin) -> str:
+def _sign(origin: Character) -> str:
     return origin[0].text[origin[1]]
 
 
 def _note_edit(
-    one: Replacement, text: str, origins: Sequence[Origin | None], edits: dict[Source, list[str]]
+    one: Replacement, text: str, origins: Sequence[Character | None], edits: dict[Source, list[str]]
 ) -> None:
     """Note the new characters of each source that the replacement touches. Raises NotFillable."""
     one = _behind_its_label(one, text, origins)
@@ -171,12 +204,14 @@ def _note_edit(
         raise NotFillable
 
 
-def _is_unwritten(origins: Iterable[Origin | None]) -> bool:
+def _is_unwritten(origins: Iterable[Character | None]) -> bool:
     """Whether these are only gaps and empty cells. A draft of an earlier release may lack them."""
     return all(origin[0].is_blank for origin in origins if origin)
 
 
-def _behind_its_label(one: Replacement, text: str, origins: Sequence[Origin | None]) -> Replacement:
+def _behind_its_label(
+    one: Replacement, text: str, origins: Sequence[Character | None]
+) -> Replacement:
     """An automatic 1. and the 52 behind it look like one number, but only the 52 is written."""
     start, words = one.start, one.text
     while start < one.end and words.startswith(text[start]):
@@ -187,7 +222,7 @@ def _behind_its_label(one: Replacement, text: str, origins: Sequence[Origin | No
     return replace(one, start=start, text=words)
 
 
-def _line_of(origins: Iterable[Origin | None]) -> list[Node]:
+def _line_of(origins: Iterable[Character | None]) -> list[Node]:
     """Return the paragraphs that hold these characters, or their row if they are all of its."""
     nodes = (origin[0].node for origin in origins if origin and origin[0].node is not None)
     paragraphs = defaultdict(list)

@@ -6,6 +6,7 @@ from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.blanks import Source
 from daibiao.text.documents.file_changes import AddedLine, NotFillable
 from daibiao.text.documents.ooxml import Node, local_name
+from daibiao.text.documents.reader_insets import INSET_MARK, WordLine
 from daibiao.text.documents.word_rows import new_row_like, row_around, table_of
 from daibiao.text.documents.word_runs import (
     new_paragraph_like,
@@ -13,14 +14,16 @@ from daibiao.text.documents.word_runs import (
     words_with_highlights,
 )
 
-Origin = tuple[Source, int]  # with the character's index in its text
+Character = tuple[Source, int]  # a source, and the index of a character in its text
 
 
-class LineOrigins:
-    """The elements behind the `lines` of a file, given the origin of each character."""
+class LineElements:
+    """The elements behind the lines `read` from a file, given the source of each character."""
 
-    def __init__(self, lines: Sequence[str], origins: Sequence[Origin | None]) -> None:
-        self._lines, self._starts, self._origins = lines, starts_of(lines), origins
+    def __init__(self, read: Sequence[str], origins: Sequence[Character | None]) -> None:
+        self._read, self._origins = read, origins
+        self._lines = [line.replace(INSET_MARK, "") for line in read]
+        self._starts = starts_of(self._lines)
 
     def _sources(self, line: int) -> Iterator[Source]:
         start = self._starts[line]
@@ -28,9 +31,12 @@ class LineOrigins:
         return (origin[0] for origin in origins if origin)
 
     def paragraph(self, line: int) -> Node | None:
-        """Return the first paragraph that has a character of the line."""
+        """Return the first paragraph that has a character of the line, or else the line's own."""
         node = next((one.node for one in self._sources(line) if one.node is not None), None)
-        if node is None or local_name(node) == "p":
+        if node is None:
+            own = self._read[line]
+            return own.paragraph if isinstance(own, WordLine) else None
+        if local_name(node) == "p":
             return node
         return next(node.iterancestors("{*}p"), None)
 
@@ -54,7 +60,7 @@ class LineOrigins:
         return None
 
 
-def add_lines(added: Sequence[AddedLine], origins: LineOrigins, body: Node) -> None:
+def add_lines(added: Sequence[AddedLine], origins: LineElements, body: Node) -> None:
     """Put the new and the moved lines into the file, in their order. Raises NotFillable."""
     anchors = {one.after: origins.block_before(one.after) for one in added}
     elements = [_element_for(one, origins) for one in added]
@@ -66,11 +72,11 @@ def add_lines(added: Sequence[AddedLine], origins: LineOrigins, body: Node) -> N
             body.insert(0, element)
         else:
             block = table_of(anchor) if local_name(anchor) == "tr" else anchor
-            _behind_pictures(block, one.pictures).addnext(element)
+            block.addnext(element)
         anchors[one.after] = element
 
 
-def _element_for(line: AddedLine, origins: LineOrigins) -> Node:
+def _element_for(line: AddedLine, origins: LineElements) -> Node:
     model = origins.row(line.model) if line.is_row else origins.paragraph(line.model)
     if model is None:
         raise NotFillable
@@ -88,12 +94,5 @@ def _insert_row(row: Node, anchor: Node | None, model: Node | None) -> None:
     """A row that follows no other row is the first of its model's table."""
     if anchor is not None and local_name(anchor) == "tr":
         anchor.addnext(row)
-    elif model is not None:
-        model.addprevious(row)
-
-
-def _behind_pictures(block: Node, count: int) -> Node:
-    """Return the paragraph of the `count`th picture below the block; for 0, the block."""
-    below = block.itersiblings("{*}p") if count else ()
-    pictured = [one for one in below if next(one.iter("{*}drawing", "{*}pict"), None) is not None]
-    return [block, *pictured[:count]][-1]
+    elif model is not None and (first := next(table_of(model).iter("{*}tr"))) is not row:
+        first.addprevious(row)

@@ -1,6 +1,5 @@
 """List the county's reports, and start a new one in the report editor."""
 
-from collections.abc import Mapping
 from http import HTTPStatus
 from typing import Any
 
@@ -10,15 +9,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.core.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.creation import NO_TEMPLATE, ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.export.word_files import store_upload
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import reports_of, reports_of_other_years
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
-from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.text.documents.reader import MAX_FILE_BYTES
 from daibiao.web.county.access import CountyContext, get_county_context
 from daibiao.web.date_fields import DayField, fix_year
@@ -44,10 +41,9 @@ class NewCountyReportForm(forms.Form):
     def __init__(self, *args: Any, here: CountyContext, **kwargs: Any) -> None:
         kwargs["initial"] = {"first": here.period.first, "last": here.period.last}
         super().__init__(*args, **kwargs)
-        self.here, self.past = here, UploadedReport("")
+        self.here, self.past = here, UploadedReport(NO_TEMPLATE)
         self.earlier: Report | None = None
         self.form = ""
-        self.uploaded: Mapping[str, Picture] = {}
         fix_year(self.fields.values(), here.year)
 
     def clean(self) -> dict[str, Any]:
@@ -56,33 +52,26 @@ class NewCountyReportForm(forms.Form):
         if first and last and first > last:
             self.add_error("last", "截止日早于期初，请修改。")
         try:
-            cleaned["words"], cleaned["carried"] = self._starting_text(
-                cleaned.get("source") or "", cleaned["file"]
-            )
+            self._read_source(cleaned.get("source") or "", cleaned["file"])
         except Refused as error:
             self.add_error("file", str(error))
         return cleaned
 
-    def _starting_text(self, source: str, file: Any) -> tuple[str, SourceStructure]:
-        """Return the starting text and its structure. Raises Refused."""
+    def _read_source(self, source: str, file: Any) -> None:
+        """Set the upload, the earlier report or the form to start from. Raises Refused."""
         if file:
             data = file.read(MAX_FILE_BYTES + 1)
             if len(data) > MAX_FILE_BYTES:
                 raise Refused(TOO_LARGE)
-            old_report = read_template(data)
-            self.past, self.uploaded = old_report, old_report.pictures
-            return old_report.text, old_report.carried
-        if source == FILE:
+            self.past = parse_file(data)
+        elif source == FILE:
             raise Refused("请选择以前的报告（Word、WPS、PDF 或文本文件），或者改选其他起点。")
-        if source == BLANK:
-            return "", SourceStructure()
-        if source.isdecimal():
+        elif source.isdecimal():
             self.earlier = Report.objects.filter(county=self.here.county, pk=int(source)).first()
             if self.earlier is None:
                 raise Refused("这份报告已经不在了，请重新选择。")
-            return "", SourceStructure()
-        self.form = "county"
-        return "", SourceStructure()
+        elif source != BLANK:
+            self.form = "county"
 
     def start(self) -> ReportStart:
         cleaned = self.cleaned_data
@@ -90,12 +79,11 @@ class NewCountyReportForm(forms.Form):
             county=self.here.county,
             year=cleaned["last"].year,
             period=Period(cleaned["first"], cleaned["last"]),
-            words=cleaned["words"],
-            carried=cleaned["carried"],
+            template=self.past.document,
             name=cleaned["name"],
             earlier=self.earlier,
             form=self.form,
-            brought=self.uploaded,
+            brought=self.past.pictures,
             word_file=store_upload(self.past, self.past.text),
         )
 

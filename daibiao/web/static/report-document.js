@@ -73,7 +73,7 @@
       paragraph: {
         group: "block",
         content: "inline*",
-        attrs: { kind: { default: "body" }, ...optional("recipe") },
+        attrs: { kind: { default: "body" }, ...optional("recipe", "origin") },
         ...drawnAs("paragraph", ({ kind }) => [
           TAGS[kind] || "p",
           { class: CLASSES[kind], "data-kind": kind },
@@ -90,7 +90,7 @@
           ["tbody", 0],
         ]),
       },
-      table_row: { ...tables.table_row, content: "table_cell*", attrs: optional("recipe") },
+      table_row: { ...tables.table_row, content: "table_cell*", attrs: optional("recipe", "origin") },
       table_cell: tables.table_cell,
       text: { group: "inline" },
       chip: atom("chip", ["code", "text", "per"], chipDOM),

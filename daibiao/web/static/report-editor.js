@@ -73,7 +73,7 @@
   function wordsOf(node) {
     if (node.isText) return node.text;
     if (!wordsByNode.has(node)) {
-      const attrs = JSON.stringify({ ...node.attrs, recipe: null, widths: null });
+      const attrs = JSON.stringify({ ...node.attrs, recipe: null, origin: null, widths: null });
       wordsByNode.set(
         node,
         `<${node.type.name} ${attrs}>${node.children.map(wordsOf).join("")}</>`,
@@ -100,7 +100,7 @@
     return true;
   };
 
-  /* The text keeps its kind and recipe; the other half is a plain paragraph. */
+  /* The text keeps its kind, recipe and origin; the other half is a plain paragraph. */
   function enter(state, dispatch) {
     const { $from, empty } = state.selection,
       blank = schema.node("paragraph");
@@ -112,6 +112,18 @@
       dispatch(state.tr.insert($from.before(), blank));
     else return PM.splitBlockAs(() => ({ type: blank.type, attrs: blank.attrs }))(state, dispatch);
     return true;
+  }
+
+  /* A paragraph that was cut keeps its origin in the uploaded file. A copy is a new paragraph. */
+  function withoutTakenOrigins(slice, view) {
+    if (view.dragging?.move) return slice;
+    const taken = new Set(blocksOf(view.state.doc).map(({ node }) => String(node.attrs.origin)));
+    const blocks = slice.content.content.map((node) =>
+      node.attrs.origin && taken.has(String(node.attrs.origin))
+        ? node.type.create({ ...node.attrs, origin: null }, node.content)
+        : node,
+    );
+    return new PM.Slice(PM.Fragment.from(blocks), slice.openStart, slice.openEnd);
   }
 
   const COMMANDS = {
@@ -161,6 +173,7 @@
             class: hasWideTable(doc) ? "has-wide-table" : "",
           }),
           editable: () => this.locks.size === 0,
+          transformPasted: withoutTakenOrigins,
           handleDOMEvents: {
             paste: (_, event) => this.paste(event),
             keydown: (_, event) => Boolean(event.target.closest("[data-code]")),

@@ -9,13 +9,14 @@ from daibiao.papers.reports.checking.linked_values import LinkedValue, resolve
 from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
-from daibiao.papers.reports.drafts.conversion import chip_and_unit
+from daibiao.papers.reports.drafts.blanks import BLANK, blank_for
 from daibiao.papers.reports.drafts.draft import (
     CutsAChip,
     Draft,
     Piece,
     PlacedChip,
     chip,
+    chip_and_unit,
     piece_text,
 )
 from daibiao.papers.reports.drafts.fields import TemplatePlace
@@ -23,7 +24,6 @@ from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.drafts.template_places import BLANK, blank_for
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, merge_links
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED

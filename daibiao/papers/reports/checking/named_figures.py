@@ -21,7 +21,6 @@ from daibiao.papers.reports.uploads.renewing.numbers import (
     is_doubtful_zero,
     withholding_reason,
 )
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 
@@ -74,7 +73,7 @@ class FigureNamer:
     def _read(self, text: str, town: TownSetting, chosen: Chosen) -> dict[int, NamedFigure]:
         named = name_figures(text, town, chosen)
         context = self._context(text, named, town)
-        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
+        bindings = bindings_of(text, context)
         return {one.slot.start: self._named(one, context) for one in bindings}
 
     def _context(

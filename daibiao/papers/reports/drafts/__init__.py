@@ -5,7 +5,11 @@
 editor's JSON (`schema.py`), and `typed_text.py` parses what a page sends. `serialization.py` is the
 form of a signed text.
 
-`conversion.py` builds a draft from a renewed text, and `from_earlier.py` reuses an earlier draft.
+`parsing.py` reads a file into a document, `tidying.py` makes a paper of that, and `origins.py`
+keeps each paragraph's place in the file. `edits.py` replaces spans. `compose.py` fills and renews
+by such edits, with the figures that `from_earlier.py` and `cell_links.py` carry over; `blanks.py`
+recovers the template.
+
 `chip_values.py` recounts chips, also those of `charts.py`, and `rounding.py` gives them their
 spoken form. `review.py` checks the draft against the registers, `findings.py` locates a finding,
 `fixes.py` applies one-click fixes and `language_model.py` adds the model's findings. `diff.py`

@@ -1,7 +1,7 @@
 """Recount the chips of a draft."""
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from daibiao.figures.rounding import scale_amount
@@ -130,7 +130,7 @@ def refresh_chips(
     for number, paragraph in enumerate(draft.paragraphs):
         pieces = tuple(_refresh_pieces(draft.starts[number], paragraph, current))
         changes += _changes(paragraph.pieces, pieces, number, context)
-        paragraphs.append(Paragraph(paragraph.kind, pieces, paragraph.recipe))
+        paragraphs.append(replace(paragraph, pieces=pieces))
     return Draft(tuple(paragraphs)), tuple(changes)
 
 
@@ -165,7 +165,7 @@ def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
     before = {p.chip for p in known.chips}
     texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}
     paragraphs = [
-        Paragraph(p.kind, tuple(_verify_pieces(at, p, texts)), p.recipe)
+        replace(p, pieces=tuple(_verify_pieces(at, p, texts)))
         for at, p in zip(draft.starts, draft.paragraphs, strict=True)
     ]
     return Draft(tuple(paragraphs))

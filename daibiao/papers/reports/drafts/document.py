@@ -14,6 +14,7 @@ from daibiao.papers.reports.drafts.fields import (
     overlap,
 )
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
+from daibiao.papers.reports.drafts.origins import with_origins
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.links import Link, merge_links
 
@@ -75,12 +76,14 @@ class Document:
         return replace(self, fields=(*self.places, *kept, *added))
 
     def with_text(self, draft: Draft, marked: Sequence[Field] = ()) -> Document:
-        """Return a copy with a new text, and its fields, notes and scopes moved to match.
+        """Return a copy with a new text, and its fields, notes, scopes and origins to match.
 
         `marked` are the fields that the editor sent with that text. Known ones keep their stored
         attributes and only move; others are added, such as one that an undo brought back. Fields
-        that the editor did not send are placed by comparing the two texts.
+        that the editor did not send are placed by comparing the two texts, and so are origins.
+        An edit whose spans are known needs no comparison: see `edits.py`.
         """
+        draft = with_origins(draft, self.draft)
         known, sent = {one.id: one for one in self.fields}, {one.id for one in marked}
         unmarked = [one for one in self.fields if one.id not in sent]
         fields = follow_fields(unmarked, self.draft.text, draft.text)

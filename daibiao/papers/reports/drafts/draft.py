@@ -1,36 +1,30 @@
 """The data model of a draft: paragraphs of text and chips (values linked to the records).
 
-A chip is one counted number, or one list of names or days, and is never cut. In the text box of
-a page without scripts a chip is a token: 举办培训【14#training.sessions】场次. A backslash escapes
-these signs inside a chip.
-Pictures, and the numbers of notes, stand between the words and take none: 【图片#4f0c…/120】,
-【注#】. So does the sign of a merged cell: 【并左#】.
+A chip is one counted number, or one list of names or days, and is never cut. Pictures, the numbers
+of notes and the signs of merged cells stand between the words and take none.
 """
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import accumulate, chain
+from itertools import accumulate
 from typing import ClassVar
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.round_numbers import QUANTITY
 from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
+from daibiao.text.documents.parsed_document import Origin
 
 # A code may carry filters: opinions.received@village=清水村
 _SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]++)*"
 CODE = rf"{_SINGLE_CODE}(?:\+{_SINGLE_CODE})*"  # a sum of figures
-TOKEN = lazy_re(rf"【((?:\\.|[^【】#\\\n])*)#({CODE})(?:/([万亿]))?】")
-_INSET = lazy_re(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
-_JOINS = {"left": "左", "up": "上"}
 _NUMBER = lazy_re(r"\d+(?:\.\d+)?")
 MARKS = lazy_re(r"【(?:去年的事，请核|待核)】")
-_MARKUP = lazy_re(r"[【】#\\]")
-_ESCAPED = lazy_re(r"\\([【】#\\])")
 _BREAKS = lazy_re(r"[\t\n\r\u2028\u2029]+")
 _CONTROL = lazy_re(r"[\x00-\x08\x0b-\x1f\x7f\u200b\u2028\u2029\ufeff\ufffe\uffff\ud800-\udfff]")
+PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
 RECORD_PREFIX = "record."
 BODY = "body"
 NOTE = "note"
@@ -78,12 +72,6 @@ class Chip:
     per: str = ""
 
     @property
-    def token(self) -> str:
-        per = f"/{self.per}" if self.per else ""
-        escaped = _MARKUP.sub(r"\\\g<0>", self.text)
-        return f"【{escaped}#{self.code}{per}】"
-
-    @property
     def cites_record(self) -> bool:
         """Whether the chip quotes a record (`facts/citations.py`) rather than a figure."""
         return self.code.startswith(RECORD_PREFIX)
@@ -110,12 +98,6 @@ class DraftInset:
     joins: str = ""
     text: ClassVar[str] = ""
 
-    @property
-    def token(self) -> str:
-        if self.joins:
-            return f"【并{_JOINS[self.joins]}#】"
-        return f"【图片#{self.key}/{self.width}】" if self.key else "【注#】"
-
 
 Piece = str | Chip | DraftInset
 
@@ -123,6 +105,15 @@ Piece = str | Chip | DraftInset
 def chip(code: str, text: str, per: str = "") -> Chip:
     """Build a chip. A line break or tab would end its paragraph or cell, so it becomes a space."""
     return Chip(code, _CONTROL.sub("", _BREAKS.sub(" ", text)).strip(), per)
+
+
+def chip_and_unit(code: str, number_and_unit: str) -> tuple[Piece, ...]:
+    """Split 14场次 into a chip and its unit. For 2.5万元 the chip also records the 万."""
+    match = _NUMBER.match(number_and_unit)
+    if not match:
+        return (number_and_unit,)
+    unit = number_and_unit[match.end() :]
+    return merge_text([chip(code, match[0], unit[0] if unit[:1] in {"万", "亿"} else ""), unit])
 
 
 def without_controls(text: str) -> str:
@@ -136,19 +127,20 @@ def piece_text(piece: Piece) -> str:
 
 @dataclass(frozen=True)
 class Paragraph:
-    """One paragraph or table row of a draft; a generated one has its settings in `recipe`."""
+    """One paragraph or table row of a draft; a generated one has its settings in `recipe`.
+
+    One that was read from a Word or Excel file has its `origin` there. A cell is found by its row's
+    origin and its column.
+    """
 
     kind: str
     pieces: tuple[Piece, ...]
     recipe: ParagraphRecipe | None = None
+    origin: Origin | None = field(default=None, compare=False)
 
     @cached_property
     def text(self) -> str:
         return "".join(piece_text(piece) for piece in self.pieces)
-
-    @property
-    def tokens(self) -> str:
-        return "".join(p if isinstance(p, str) else p.token for p in self.pieces)
 
     @property
     def pictures(self) -> list[str]:
@@ -244,29 +236,15 @@ class Draft:
         paragraph, at = self.paragraphs[number], self.starts[number]
         if not at <= start <= end <= at + len(paragraph.text):
             raise CutsAChip
-        before, inside, after = _split_pieces(paragraph.pieces, start - at, end - at)
+        before, inside, after = split_pieces(paragraph.pieces, start - at, end - at)
         insets = [piece for piece in inside if isinstance(piece, DraftInset)]
         return self._replace_pieces(number, [*before, *pieces, *insets, *after])
-
-    def changed_all(self, changes: Iterable[tuple[int, int, Sequence[Piece]]]) -> Draft:
-        """Apply several non-overlapping replacements, as `changed` does. Raises CutsAChip."""
-        changed: dict[int, Draft] = {}
-        for start, end, pieces in sorted(changes, key=lambda change: -change[0]):
-            number = self.paragraph_at(start)
-            own = changed.get(number, Draft(self.paragraphs[number : number + 1]))
-            at = self.starts[number]
-            changed[number] = own.changed(start - at, end - at, pieces) if own.paragraphs else own
-        kept = (
-            changed[number].paragraphs if number in changed else (paragraph,)
-            for number, paragraph in enumerate(self.paragraphs)
-        )
-        return Draft(tuple(chain.from_iterable(kept)))
 
     def without(self, start: int, end: int) -> Draft:
         """Delete a range together with its pictures and footnotes."""
         number = self.paragraph_at(start)
         at, pieces = self.starts[number], self.paragraphs[number].pieces
-        before, _, after = _split_pieces(pieces, start - at, end - at)
+        before, _, after = split_pieces(pieces, start - at, end - at)
         while before and isinstance(before[-1], DraftInset) and before[-1].key:
             before.pop()
         while after and isinstance(after[0], DraftInset):
@@ -305,6 +283,15 @@ class Draft:
             paragraphs.append(replace(paragraph, pieces=tuple(pieces)))
         return Draft(tuple(paragraphs))
 
+    def without_chips(self) -> Draft:
+        """Return a copy in which each chip is plain words."""
+
+        def plain(paragraph: Paragraph) -> Paragraph:
+            pieces = (one.text if isinstance(one, Chip) else one for one in paragraph.pieces)
+            return replace(paragraph, pieces=merge_text(pieces))
+
+        return Draft(tuple(map(plain, self.paragraphs))) if self.chips else self
+
     def spliced(self, start: int, end: int, paragraphs: Iterable[Paragraph]) -> Draft:
         """Return the draft with the paragraphs from `start` up to `end` replaced."""
         return Draft((*self.paragraphs[:start], *paragraphs, *self.paragraphs[end:]))
@@ -314,7 +301,7 @@ class Draft:
         return tuple(p.chip for p in near if start <= p.start and p.end <= end)
 
 
-def _split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
+def split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
     """Return the pieces before, inside and after a range. Raises CutsAChip."""
     parts: tuple[list[Piece], ...] = ([], [], [])
     at = 0
@@ -343,24 +330,3 @@ def merge_text(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
         elif piece != "":
             merged.append(piece)
     return tuple(merged)
-
-
-def read_line(line: str) -> tuple[Piece, ...]:
-    """Parse a line with tokens into pieces. Figure codes are not validated."""
-    plain, at = _CONTROL.sub("", line), 0
-    pieces: list[Piece] = []
-    for token in TOKEN.finditer(plain):
-        pieces += _with_insets(plain[at : token.start()])
-        pieces.append(Chip(token[2], _ESCAPED.sub(r"\1", token[1]).strip(), token[3] or ""))
-        at = token.end()
-    return merge_text([*pieces, *_with_insets(plain[at:])])
-
-
-def _with_insets(text: str) -> Iterator[Piece]:
-    at = 0
-    for token in _INSET.finditer(text):
-        yield text[at : token.start()]
-        joins = next((side for side, sign in _JOINS.items() if sign == token[3]), "")
-        yield DraftInset(token[1] or "", int(token[2] or 0), joins)
-        at = token.end()
-    yield text[at:]

@@ -18,7 +18,7 @@ class TemplatePlace:
 
     `before` is that value, and `blank` that blank, whatever has been written into it since.
     `is_left`: the clerk chose to leave it empty. `link` is what the clerk said it stands for
-    (`filling/template_blanks.py`). `is_held`: a person wrote a number that differs from the
+    (`blanks.py`). `is_held`: a person wrote a number that differs from the
     records, and a recount must not change it. The `id` is assigned when it is first stored.
     """
 

@@ -1,6 +1,8 @@
 """Start a report from an earlier one, keeping its figure bindings.
 
 Last year's exported Word file, uploaded again with edits, is recognised sentence by sentence.
+A chip keeps its figure however its words would be read. A typed number is asked for again, since
+the user saw the registers' figure and did not take it.
 """
 
 import re
@@ -8,19 +10,35 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from daibiao.figures.codes import AS
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
-from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Paragraph, PlacedChip
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
+from daibiao.papers.reports.drafts.fields import ValueLink
+from daibiao.papers.reports.links import Link, LinkAuthor
+from daibiao.papers.reports.reader.binding import NumberBinding
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
+from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
 from daibiao.papers.reports.uploads.renewing.period_words import (
     find_stale_times,
     is_same_part_of_year,
-    time_edits,
 )
-from daibiao.papers.reports.uploads.renewing.prior_bindings import ChosenFigure, PriorBindings
-from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.values import factor_of
 from daibiao.text.prose.document import parse
+from daibiao.text.prose.quantities.blanks import NameBlank
+from daibiao.text.prose.quantities.slots import Slot
 
+TYPED = "上次是人工填报的，请核对今年的数"
+NO_LIST = "这段时间台账里没有可填的名称或日期"
+NONE_LISTED = "（无）"
+NOT_VERIFIABLE = "写的是全部都做到了，台账里对不出来，请核对"
+_OF_ALL = re.compile(r"[^，。；、\d\n]{0,8}(?:全部|均|都)")
 _REPEATED_MARK = re.compile(f"({MARKS.pattern})\\1+")
+
+
+type FigureInSentence = tuple[int, int, str, str]  # start, end, code, and the 万 that divides it
 
 
 class SentenceKey(NamedTuple):
@@ -39,65 +57,60 @@ class EarlierReport:
     period: Period
 
     @property
-    def carried(self) -> SourceStructure:
-        paragraphs = list(enumerate(self.draft.paragraphs))
-        return SourceStructure(
-            {number: p.level for number, p in paragraphs if p.level},
-            frozenset(number for number, p in paragraphs if p.kind == NOTE),
-            tuple(SourceInset(at, i.key, i.width, i.joins) for at, i in self.draft.insets),
-        )
-
-    @property
-    def chosen(self) -> Iterator[ChosenFigure]:
+    def chosen(self) -> Iterator[PlacedChip]:
+        """The chips whose figures hold for another period."""
         for placed in self.draft.chips:
             chip = placed.chip
-            # the months of the old report narrowed nothing, and would narrow the new one
-            code = re.sub(rf"@in={_months(self.period)}(?![\d-])", "", chip.code)
-            chosen = ChosenFigure(placed.start, placed.end, code, chip.per)
-            if not chip.cites_record and (chip.is_number or not chosen.is_number):
-                yield chosen
+            if not chip.cites_record and (chip.is_number or not _counts(chip)):
+                # the months of the old report narrowed nothing, and would narrow the new one
+                code = re.sub(rf"@in={_months(self.period)}(?![\d-])", "", chip.code)
+                yield replace(placed, chip=replace(chip, code=code))
 
-    def settled(self, period: Period) -> PriorBindings:
-        """Return the figures that the old text's numbers link to, for a new report on `period`."""
-        text = self.draft.text
-        return PriorBindings(
-            stretches=((0, len(text)),),
-            chosen=tuple(self.chosen),
-            times=tuple(time_edits(text, self.period, period)),
-            is_of_another_time=not is_same_part_of_year(self.period, period),
-        )
-
-    def restore_layout(self, new: Draft) -> Draft:
-        """Copy the paragraph kinds to `new`, and collapse repeated marks."""
-        old, paragraphs = self.draft.paragraphs, new.paragraphs
-        if len(old) == len(paragraphs):
-            paragraphs = tuple(
-                replace(p, kind=o.kind) for p, o in zip(paragraphs, old, strict=True)
-            )
-        return Draft(tuple(map(_collapse_marks, paragraphs)))
+    @property
+    def template(self) -> Document:
+        """The text to renew, with only those chips. Any other number in it was typed."""
+        plain = Document(self.draft.without_chips())
+        chosen = apply_edits(plain, (Edit(one.start, one.end, (one.chip,)) for one in self.chosen))
+        return _with_typed(chosen, [(0, len(self.draft.text))])
 
 
-def recognize_sentences(
-    text: str, signed: Iterable[EarlierReport], period: Period
-) -> PriorBindings:
-    """Return the figure links of sentences found verbatim, in context, in a signed report."""
+def with_signed_figures(
+    document: Document, signed: Iterable[EarlierReport], period: Period
+) -> Document:
+    """Return the document with the chips of each sentence that a signed report has, in context."""
     known = _index_sentences(
         (one for one in signed if is_same_part_of_year(one.period, period)), period
     )
-    same = [(span, known[key]) for key, span in _sentences(text) if key in known]
-    chosen = (one.moved(span[0]) for span, figures in same for one in figures)
-    return PriorBindings(stretches=tuple(span for span, _ in same), chosen=tuple(chosen))
+    draft = document.draft
+    same = [(span, known[key]) for key, span in _sentences(draft.text) if key in known]
+    edits = (
+        Edit(at + start, at + end, (Chip(code, draft.text[at + start : at + end], per),))
+        for (at, _), figures in same
+        for start, end, code, per in figures
+        if not draft.chips_over(at + start, at + end)
+    )
+    return _with_typed(apply_edits(document, edits), [span for span, _ in same])
+
+
+def _with_typed(document: Document, spans: Iterable[tuple[int, int]]) -> Document:
+    """Return the document with a link to no record over each span that a person has settled."""
+    links = (ValueLink(start, end, "", Link(LinkAuthor.CLERK)) for start, end in spans)
+    return replace(document, fields=(*document.fields, *links))
 
 
 def _index_sentences(
     reports: Iterable[EarlierReport], period: Period
-) -> dict[SentenceKey, tuple[ChosenFigure, ...]]:
+) -> dict[SentenceKey, tuple[FigureInSentence, ...]]:
     """Map each unambiguous sentence to its figures, with offsets relative to its start."""
-    readings: dict[SentenceKey, set[tuple[ChosenFigure, ...]]] = {}
+    readings: dict[SentenceKey, set[tuple[FigureInSentence, ...]]] = {}
     for report in reports:
-        figures = [one for one in report.chosen if one.code != TOWN_FIGURE]
+        figures = [one for one in report.chosen if one.chip.code != TOWN_FIGURE]
         for key, (start, end) in _sentences(report.draft.text):
-            own = (one.moved(-start) for one in figures if start <= one.start and one.end <= end)
+            own = (
+                (one.start - start, one.end - start, one.chip.code, one.chip.per)
+                for one in figures
+                if start <= one.start and one.end <= end
+            )
             if not any(find_stale_times(key.sentence, report.period, period)):
                 readings.setdefault(key, set()).add(tuple(own))
     return {key: variants.pop() for key, variants in readings.items() if len(variants) == 1}
@@ -115,6 +128,87 @@ def _months(period: Period) -> str:
     return "-".join(dict.fromkeys(str(end.month) for end in (period.first, period.last)))
 
 
-def _collapse_marks(paragraph: Paragraph) -> Paragraph:
-    pieces = (_REPEATED_MARK.sub(r"\1", p) if isinstance(p, str) else p for p in paragraph.pieces)
-    return replace(paragraph, pieces=tuple(pieces))
+def without_repeated_marks(draft: Draft) -> Draft:
+    """Return the draft with one review mark where renewing added another to last time's."""
+
+    def collapsed(paragraph: Paragraph) -> Paragraph:
+        pieces = (
+            _REPEATED_MARK.sub(r"\1", p) if isinstance(p, str) else p for p in paragraph.pieces
+        )
+        return replace(paragraph, pieces=tuple(pieces))
+
+    return Draft(tuple(map(collapsed, draft.paragraphs)))
+
+
+def _counts(chip: Chip) -> bool:
+    """Whether the chip's figure is a number, and no list of names or days."""
+    return chip.code not in {TOWN_FIGURE, HOMES_FIGURE} and AS not in chip.code
+
+
+def with_chosen_figures(template: Document, read: Iterable[NumberBinding]) -> list[NumberBinding]:
+    """Return the template's numbers with the figures of its chips in place of those `read`."""
+    draft = template.draft
+    unmatched = {one.start: one for one in draft.chips if _counts(one.chip)}
+    bindings = []
+    for binding in read:
+        slot = binding.slot
+        touched = draft.chips_over(slot.start, slot.end)
+        if not touched:
+            is_settled = any(one.start <= slot.start < one.end for one in template.linked_values)
+            is_typed = is_settled and binding.figure and not slot.is_placeholder
+            bindings.append(binding.rejected(TYPED) if is_typed else binding)
+            continue
+        has_more_digits = any(map(str.isdigit, draft.text[touched[0].end : slot.end]))  # 3至5名
+        if len(touched) == 1 and slot.start in unmatched and not has_more_digits:
+            bindings.append(_rebind(draft.text, binding, unmatched.pop(slot.start).chip))
+    alone = (_bound_to(_slot(draft.text, one), one.chip) for one in unmatched.values())
+    return sorted([*bindings, *alone], key=lambda b: b.slot.start) if unmatched else bindings
+
+
+def _rebind(text: str, binding: NumberBinding, chosen: Chip) -> NumberBinding:
+    """Return the number with its earlier figure, but unfilled if 全部 or 均 follows it.
+
+    Last year's claim that all were done may no longer hold.
+    """
+    restored = replace(_bound_to(binding.slot, chosen), words=binding.words)
+    if binding.figure == chosen.code and not (chosen.per or binding.per):
+        restored = replace(binding, is_chosen=True)
+    return restored.rejected(NOT_VERIFIABLE) if _OF_ALL.match(text, binding.slot.end) else restored
+
+
+def _bound_to(slot: Slot, chosen: Chip) -> NumberBinding:
+    per = chosen.per if factor_of(slot) == 1 else ""
+    return NumberBinding(slot=slot, figure=chosen.code, is_chosen=True, per=per)
+
+
+def _slot(text: str, chosen: PlacedChip) -> Slot:
+    """Return a slot for a linked number without a measure word, as in a cell or a chart."""
+    per = chosen.chip.per if text.startswith(chosen.chip.per, chosen.end) else ""
+    number = text[chosen.start : chosen.end]
+    return Slot(
+        start=chosen.start,
+        end=chosen.end + len(per),
+        text=number + per,
+        value=float(number),
+        approx=False,
+        unit=per,
+        counted="",
+        is_placeholder=False,
+        verb="",
+    )
+
+
+def word_edits(template: Draft, context: ReportContext) -> Iterator[TextEdit]:
+    """Yield edits that update the chips of names, lists and dates."""
+    text = template.text
+    for chosen in (one for one in template.chips if not _counts(one.chip)):
+        start, end, code = chosen.start, chosen.end, chosen.chip.code
+        words = context.known.town if code == TOWN_FIGURE else context.lists.get(code, NONE_LISTED)
+        if code == HOMES_FIGURE and context.known.homes:
+            homes = NameBlank(start=start, end=end, text=text[start:end], kind="home_names")
+            yield from name_edits(text, [homes], context.known)
+        elif words == NONE_LISTED:
+            old = text[start:end] + UNCHECKED
+            yield TextEdit(start=start, end=end, text=old, is_open=True, why=NO_LIST)
+        else:
+            yield TextEdit(start=start, end=end, text=words, figure=code)

@@ -6,6 +6,7 @@ from rapidfuzz import fuzz
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import (
+    BODY,
     Chip,
     Draft,
     DraftInset,
@@ -17,6 +18,7 @@ from daibiao.papers.reports.drafts.draft import (
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, COLUMN_SUM_NAME
 from daibiao.papers.reports.reader.tables.list_shapes import is_row_of_list
 from daibiao.text.documents.blanks import is_example_row, is_total_row
+from daibiao.text.documents.parsed_document import Origin
 from daibiao.text.prose.cells import is_blank_cell
 
 # A chip of a list holds a cell of one record, or a column's sum.
@@ -79,8 +81,9 @@ def is_written(cell: CellPieces) -> bool:
     return bool(words) and not is_blank_cell(words)
 
 
-def join_cells(cells: Iterable[Sequence[Piece]]) -> Paragraph:
-    return Paragraph("row", merge_text([piece for cell in cells for piece in ("\t", *cell)][1:]))
+def join_cells(cells: Iterable[Sequence[Piece]], origin: Origin | None = None) -> Paragraph:
+    pieces = [piece for cell in cells for piece in ("\t", *cell)][1:]
+    return Paragraph("row", merge_text(pieces), origin=origin)
 
 
 def find_header(draft: Draft, header: str, start: int = 0) -> int | None:
@@ -122,3 +125,9 @@ def _is_added_row(row: Paragraph, header: Paragraph) -> bool:
     merges_columns = any(cell == MERGED_CELL and heading.strip() for cell, heading in pairs)
     is_next_header = row.text == header.text
     return not (merges_columns or is_next_header) and is_row_of_list(row.text.split("\t"))
+
+
+def with_blanked_rows(draft: Draft, rows: range) -> Draft:
+    """Return the draft with as many spaces in place of each of these paragraphs."""
+    spaces = (Paragraph(BODY, (" " * len(draft.paragraphs[index].text),)) for index in rows)
+    return draft.spliced(rows.start, rows.stop, spaces)

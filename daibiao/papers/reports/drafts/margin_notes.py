@@ -10,6 +10,8 @@ from enum import StrEnum
 from hashlib import sha256
 from typing import Any
 
+from daibiao.papers.reports.drafts.draft import Piece
+
 
 class NoteKind(StrEnum):
     COMMENT = "comment"
@@ -21,7 +23,7 @@ class NoteKind(StrEnum):
 class MarginNote:
     """A Word comment, or the sources of a hand- or model-written sentence, or a removed sentence.
 
-    `text` is the comment, or the removed sentence with its chips as tokens. `facts` are the keys of
+    `text` is the comment, and `pieces` are the removed sentence. `facts` are the keys of
     a sentence's facts, each with the digest that its writer saw, if known. They are None for a
     comment, and for a removed sentence that no person or model wrote. `model` names the model that
     drafted the sentence; `is_edited` means that a person changed it since.
@@ -34,15 +36,16 @@ class MarginNote:
     facts: tuple[tuple[str, str], ...] | None = None
     model: str = ""
     is_edited: bool = False
+    pieces: tuple[Piece, ...] = ()
 
     @property
     def is_by_person(self) -> bool:
         return self.is_edited or not self.model
 
     def as_json(self) -> dict[str, Any]:
-        """Return it as it is stored on its paragraph's node."""
+        """Return it as it is stored on its paragraph's node; `tree.py` adds the pieces."""
         facts = None if self.facts is None else [[*pair] for pair in self.facts]
-        fields = vars(self) | {"facts": facts, "paragraph": None}
+        fields = vars(self) | {"facts": facts, "paragraph": None, "pieces": None}
         return {name: value for name, value in fields.items() if value is not None}
 
 

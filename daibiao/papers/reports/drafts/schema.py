@@ -122,6 +122,7 @@ class LineAttrs(TypedDict, total=False):
 
     kind: str
     recipe: dict[str, Any]
+    origin: tuple[Name, int, int]
     notes: list[dict[str, Any]]
     scope: list[str]
 

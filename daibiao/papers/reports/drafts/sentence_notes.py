@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 
 from rapidfuzz import fuzz
 
-from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 from daibiao.text.prose.clauses import character_pairs
@@ -66,7 +66,7 @@ def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
 def originals_in(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
     """Return the removed sentences stored in the notes, whose facts a rewrite may inherit."""
     return [
-        RemovedSentence(DraftSentence(read_line(note.text), note.paragraph), note)
+        RemovedSentence(DraftSentence(note.pieces, note.paragraph), note)
         for note in notes
         if note.kind == NoteKind.ORIGINAL
     ]
@@ -74,9 +74,11 @@ def originals_in(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
 
 def as_original(sentence: DraftSentence, own: MarginNote | None = None) -> RemovedSentence:
     note = own or MarginNote(NoteKind.ORIGINAL, "", sentence.paragraph, "")
-    tokens = Paragraph(BODY, sentence.pieces).tokens
     return RemovedSentence(
-        sentence, replace(note, kind=NoteKind.ORIGINAL, identity=sentence.fingerprint, text=tokens)
+        sentence,
+        replace(
+            note, kind=NoteKind.ORIGINAL, identity=sentence.fingerprint, pieces=sentence.pieces
+        ),
     )
 
 
@@ -151,7 +153,7 @@ def sentence_notes_after(
             heirs |= {original.note.identity for original in originals}
         if note:
             placed = replace(note, identity=sentence.identity, paragraph=sentence.paragraph)
-            written.append(replace(placed, kind=NoteKind.OWN, text=""))
+            written.append(replace(placed, kind=NoteKind.OWN, pieces=()))
     return [*written, *_originals_to_keep(pool, heirs, after)]
 
 

@@ -44,11 +44,19 @@ def chips_of(pieces: Iterable[Piece]) -> list[Chip]:
 
 def fingerprint(sentence: Pieces) -> str:
     """Return a digest of the wording and the links; the values of chips do not change it."""
-    parts = (
-        piece if isinstance(piece, str) else piece.code if isinstance(piece, Chip) else piece.token
-        for piece in sentence
-    )
+    parts = map(_hashed_form, sentence)
     return sha256("\x1f".join(parts).encode()).hexdigest()[:FINGERPRINT_LENGTH]
+
+
+def _hashed_form(piece: Piece) -> str:
+    """Stored notes and recipes name sentences by their fingerprints, so this must never change."""
+    if isinstance(piece, str):
+        return piece
+    if isinstance(piece, Chip):
+        return piece.code
+    if piece.joins:
+        return "【并左#】" if piece.joins == "left" else "【并上#】"
+    return f"【图片#{piece.key}/{piece.width}】" if piece.key else "【注#】"
 
 
 def written_spans(draft: Draft) -> tuple[tuple[int, int], ...]:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby, pairwise
 from typing import Any, cast
 
@@ -30,6 +31,7 @@ from daibiao.papers.reports.drafts.list_rows import (
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, identity_of, read_note
 from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
+from daibiao.text.documents.parsed_document import Origin
 
 MAX_CELLS = 400_000
 ID_LENGTH = 8
@@ -86,7 +88,8 @@ class _TreeWriter:
                 self._marks[self._draft.paragraph_at(field.start)].append((field, _mark(field)))
         self._notes: dict[int, list[Node]] = defaultdict(list)
         for note in document.notes:
-            self._notes[note.paragraph].append(note.as_json())
+            content = {"content": dump_pieces(note.pieces)} if note.pieces else {}
+            self._notes[note.paragraph].append(note.as_json() | content)
 
     def tree(self) -> Node:
         paragraphs, blocks = self._draft.paragraphs, list[Node]()
@@ -103,9 +106,10 @@ class _TreeWriter:
         return _node("paragraph", {"kind": paragraph.kind} | self._attrs(index), [*content])
 
     def _attrs(self, index: int) -> Node:
-        recipe = self._draft.paragraphs[index].recipe
+        paragraph = self._draft.paragraphs[index]
         return {
-            "recipe": recipe and recipe.as_json(),
+            "recipe": paragraph.recipe and paragraph.recipe.as_json(),
+            "origin": [*(paragraph.origin or ())],
             "notes": self._notes[index],
             "scope": [*self._document.scopes.get(index, ())],
         }
@@ -233,7 +237,7 @@ class _TreeReader:
         notes: list[MarginNote] = []
         scopes = {}
         for index, attrs in enumerate(self._attrs):
-            notes += (read_note(note, index) for note in attrs.get("notes", ()))
+            notes += (_read_note(note, index) for note in attrs.get("notes", ()))
             if scope := attrs.get("scope"):
                 scopes[index] = (scope[0], scope[1])
         fields = tuple(_read_field(*run) for run in self.marked)
@@ -282,7 +286,8 @@ class _TreeReader:
             self._at += 1  # a tab, or after the last cell the line break
         self._attrs.append(attrs)
         recipe = ParagraphRecipe.model_validate(attrs["recipe"]) if "recipe" in attrs else None
-        return Paragraph(kind, merge_text(pieces[:-1]), recipe)
+        origin = Origin(*attrs["origin"]) if "origin" in attrs else None
+        return Paragraph(kind, merge_text(pieces[:-1]), recipe, origin)
 
     def _piece(self, node: schema.Inline) -> Piece:
         piece = _read_piece(node)
@@ -300,6 +305,12 @@ class _TreeReader:
 _JOIN_LEFT, _JOIN_UP = (
     cast("Sequence[schema.Inline]", dump_pieces(cell)) for cell in (MERGED_CELL, COVERED_CELL)
 )
+
+
+def _read_note(stored: Node, paragraph: int) -> MarginNote:
+    pieces = merge_text(map(_read_piece, stored.get("content", ())))
+    own = {name: value for name, value in stored.items() if name != "content"}
+    return replace(read_note(own, paragraph), pieces=pieces)
 
 
 def _read_piece(node: schema.Inline) -> Piece:

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from difflib import SequenceMatcher
 
 from daibiao.lib.refusal import Refused
+from daibiao.lib.word_changes import find_changes, pair_lines
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import (
     Chip,
@@ -14,18 +14,20 @@ from daibiao.papers.reports.drafts.draft import (
     Piece,
     chip,
     merge_text,
-    read_line,
     without_controls,
 )
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits, is_empty
+from daibiao.papers.reports.drafts.fields import follow_fields
 from daibiao.papers.reports.drafts.schema import parse_tree
+from daibiao.papers.reports.drafts.tidying import WHITESPACE
 from daibiao.papers.reports.drafts.tree import TooManyCells, load_edited
 from daibiao.text.documents.outline import classify_heading
 
 MAX_TEXT_CHARS = 400_000
 MAX_TREE_BYTES = 12_000_000  # a list of 30,000 cells takes about a third of it
+PICTURE_LINE = "（图片）"
 TOO_LONG = "文字太长，存不下。请分成几份报告。"
 _LINE_BREAK = re.compile(r"\r\n|\r|\n")
-_WHITESPACE = " \u3000\xa0\r"
 
 
 class NoDraft(Refused):
@@ -42,29 +44,57 @@ def from_page(sent: str) -> Document:
         raise NoDraft(TOO_LONG) from error
     except ValueError as error:
         raise NoDraft("收到的正文不完整，没有保存。请刷新页面后再试。") from error
-    return edited.with_text(_tidy_draft(edited.draft.paragraphs))
+    draft = _tidy_draft(edited.draft.paragraphs)
+    return Document(draft, tuple(follow_fields(edited.fields, edited.draft.text, draft.text)))
+
+
+def as_lines(draft: Draft) -> str:
+    """Return the text for a plain text box, a line for each paragraph."""
+    return "\n".join(map(_line_of, draft.paragraphs))
 
 
 def from_lines(text: str, known: Draft) -> Draft:
-    """Parse a plain text box into a draft; lines that match `known` keep their paragraph kind.
+    """Parse a plain text box that showed `known`. Raises NoDraft.
 
-    Raises NoDraft.
+    A line that was kept, moved or edited keeps its kind, its insets and its untouched chips.
     """
-    lines = [line for line in _LINE_BREAK.split(text) if line.strip(_WHITESPACE)]
-    kinds = (classify_heading(line.strip(_WHITESPACE))[0].value for line in lines)
-    typed = [Paragraph(kind, read_line(line)) for kind, line in zip(kinds, lines, strict=True)]
-    before = [paragraph.tokens for paragraph in known.paragraphs]
-    for tag, a, b, c, d in SequenceMatcher(None, before, lines, autojunk=False).get_opcodes():
-        if tag == "equal" or (tag == "replace" and b - a == d - c):
-            pairs = zip(known.paragraphs[a:b], typed[c:d], strict=True)
-            typed[c:d] = [replace(old, pieces=new.pieces) for old, new in pairs]
+    if len(text) > 2 * MAX_TEXT_CHARS:
+        raise NoDraft(TOO_LONG)
+    lines = [line for line in _LINE_BREAK.split(text) if line.strip(WHITESPACE)]
+    shown = [*map(_line_of, known.paragraphs)]
+    sources = {after: before for before, after in pair_lines(shown, lines).items()}
+    unchanged = dict(zip(shown, known.paragraphs, strict=True))
+    typed = []
+    for index, line in enumerate(lines):
+        if index in sources and shown[sources[index]] == line:
+            typed.append(known.paragraphs[sources[index]])
+        elif line in unchanged:
+            typed.append(unchanged[line])
+        elif index in sources and known.paragraphs[sources[index]].text:
+            typed.append(_retyped(known.paragraphs[sources[index]], line))
+        else:
+            kind = "row" if "\t" in line.strip() else classify_heading(line.strip())[0].value
+            typed.append(Paragraph(kind, (line,)))
     return _tidy_draft(typed)
+
+
+def _line_of(paragraph: Paragraph) -> str:
+    return paragraph.text or PICTURE_LINE * bool(paragraph.pictures)
+
+
+def _retyped(paragraph: Paragraph, line: str) -> Paragraph:
+    """Return the paragraph with these words. A chip that was typed over becomes plain words."""
+    draft, changes = Draft((paragraph,)), [*find_changes(paragraph.text, line)]
+    touched = (chip for one in changes for chip in draft.chips_over(one.start, one.end))
+    plain = apply_edits(Document(draft), (Edit(c.start, c.end, (c.chip.text,)) for c in touched))
+    edits = (Edit(one.start, one.end, (line[one.new_start : one.new_end],)) for one in changes)
+    return apply_edits(plain, edits).draft.paragraphs[0]
 
 
 def _tidy_draft(paragraphs: Iterable[Paragraph]) -> Draft:
     """Return a draft split at line breaks, without empty paragraphs. Raises NoDraft."""
     tidy = [
-        Paragraph(paragraph.kind, pieces, None if number else paragraph.recipe)
+        Paragraph(paragraph.kind, pieces) if number else replace(paragraph, pieces=pieces)
         for paragraph in paragraphs
         for number, line in enumerate(_split_lines(paragraph.pieces))
         if (pieces := _trimmed(line))
@@ -95,8 +125,8 @@ def _trimmed(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
     """Return the pieces without blanks at both ends; the empty cells of a table's row stay."""
     stripped = list(merge_text(pieces))
     if stripped and isinstance(stripped[0], str):
-        stripped[0] = stripped[0].lstrip(_WHITESPACE)
+        stripped[0] = stripped[0].lstrip(WHITESPACE)
     if stripped and isinstance(stripped[-1], str):
-        stripped[-1] = stripped[-1].rstrip(_WHITESPACE)
+        stripped[-1] = stripped[-1].rstrip(WHITESPACE)
     merged = merge_text(stripped)
-    return merged if any(not isinstance(p, str) or p.strip() for p in merged) else ()
+    return () if is_empty(merged) else merged

@@ -13,6 +13,7 @@ from daibiao.core.registers.author import Author
 from daibiao.papers.reports.drafts.charts import end_of_section
 from daibiao.papers.reports.drafts.draft import (
     BODY,
+    PICTURE_KEY_CHARS,
     Draft,
     DraftInset,
     Paragraph,
@@ -24,7 +25,6 @@ from daibiao.papers.reports.export.pictures import picture_files
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
-from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
 
 LANDSCAPE_WIDTH_MM = 130
 PORTRAIT_WIDTH_MM = 80

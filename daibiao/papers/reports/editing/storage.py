@@ -254,7 +254,7 @@ def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
     new = [placed.chip for placed in draft.chips if placed.chip not in before]
     for chip in new:
         if not (figure_of(chip.code) or valid_citation(chip.code) or is_of_table(chip.code)):
-            raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
+            raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把“{chip.text}”改成普通文字。")
     if not new:
         return draft
     return verify_chips(draft, stored, load_report_context(report, [chip.code for chip in new]))

@@ -1,28 +1,20 @@
-"""Work out the changes that turn a file's text into a draft's, line by line and cell by cell."""
+"""Work out the changes that turn a file into a draft, by the origins of the draft's paragraphs."""
 
-from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from bisect import bisect_left
+from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import groupby, takewhile, zip_longest
-
-from rapidfuzz import fuzz
+from itertools import groupby, zip_longest
 
 from daibiao.lib.refusal import Refused
-from daibiao.lib.word_changes import find_changes, pair_lines, starts_of
-from daibiao.papers.reports.drafts.draft import MARGIN, NOTE, Draft, piece_text
-from daibiao.papers.reports.drafts.list_rows import (
-    code_of_row,
-    find_header,
-    rows_below,
-    split_cells,
-)
-from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row, is_total_row
+from daibiao.lib.word_changes import find_changes
+from daibiao.papers.reports.drafts.draft import MARGIN, NOTE, Draft
+from daibiao.papers.reports.drafts.list_rows import code_of_row, split_cells
+from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.export.source_file import FileLine, SourceFile
+from daibiao.text.documents.blanks import BLANK, is_example_row, is_spare_row
 from daibiao.text.documents.file_changes import AddedLine, ListRows, Replacement, Spans
-from daibiao.text.documents.read_back import bare_words
-from daibiao.text.prose.normalization.tidy import tidy_text
 
-MIN_MOVED_RATIO = 80  # of a paragraph's likeness to one that left another place
-_INDENT = " \u3000\xa0\r"
+_APART = frozenset({NOTE, MARGIN})  # kinds that stand outside the file's body
 
 
 class CannotCarry(Refused):
@@ -34,153 +26,140 @@ class CannotCarry(Refused):
 
 @dataclass(frozen=True)
 class _List:
-    """A file's empty list rows (`lines`), and the draft's `paragraphs` that replace them."""
+    """A file's spare rows (`lines`), and the draft's `paragraphs` that fill them."""
 
     lines: range
     paragraphs: range
 
 
-@dataclass(frozen=True)
-class _FileLine:
-    """A line of the file's normalised text, at offset `start`; `number` is its original line."""
-
-    number: int
-    start: int
-    text: str
-
-
-def _runs_of_spare_rows(lines: Sequence[str]) -> Iterator[range]:
-    """Yield the line numbers of each run of empty table rows, with a label-only row above it."""
-    rows = [line.split("\t") for line in lines]
-    is_spare = [bool(row[1:]) and is_spare_row(row) for row in rows]
-    for spare, group in groupby(range(len(lines)), key=is_spare.__getitem__):
-        numbers = [*group]
-        first = numbers[0]
-        if spare:
-            has_label = first and not rows[first][0].strip() and _has_only_label(rows[first - 1])
-            yield range(first - bool(has_label), numbers[-1] + 1)
-
-
-def _has_only_label(cells: Sequence[str]) -> bool:
-    return BLANK in cells and is_spare_row(["", *cells[1:]]) and not is_total_row(cells)
-
-
 class FilePlan:
-    """The edits that turn a Word or Excel file's `text` into the draft's. Raises CannotCarry.
+    """The changes that turn a Word or Excel `file` into the draft. Raises CannotCarry.
 
-    What was only normalised on reading, such as indents and the width of a comma, is not changed.
-    Only a Word file `can_move` a paragraph; a workbook writes it anew.
+    A paragraph is written where its origin is, and any other is added. New rows under a header
+    take its spare rows. What was only tidied on reading, such as indents and the width of a comma,
+    is not changed. Only a Word file `can_move` a paragraph; a workbook writes it anew.
     """
 
-    def __init__(self, text: str, draft: Draft, highlighted: Spans, *, can_move: bool) -> None:
-        self._text, self._draft, self._highlighted = text, draft, sorted(highlighted)
-        self._lines, self._tidy = text.split("\n"), tidy_text(text)
-        self._starts = starts_of(self._lines)
+    def __init__(
+        self, file: SourceFile, draft: Draft, highlighted: Spans, *, can_move: bool
+    ) -> None:
+        self._file, self._draft, self._highlighted = file, draft, sorted(highlighted)
+        self._placed = dict(self._find_origins())
         self._lists = [*self._find_lists()]
-        old, new = [*self._file_lines()], self._own_paragraphs()
-        pairs = pair_lines([line.text for line in old], [draft.paragraphs[at].text for at in new])
-        self._origins = {
-            new[after]: old[before]
-            for before, after in pairs.items()
-            if ("\t" in old[before].text) == ("\t" in draft.paragraphs[new[after]].text)
+        listed = {index for one in self._lists for index in one.paragraphs}
+        taken = {number for one in self._lists for number in one.lines}
+        self._placed = {at: line for at, line in self._placed.items() if line.number not in taken}
+        if not can_move:
+            self._keep_rows_in_place()
+        in_order = _longest_rising({at: line.start for at, line in self._placed.items()})
+        moved = {at for at in self._placed if at not in in_order}
+        self._moved = {at for at in moved if can_move and self._placed[at].is_whole}
+        for index in moved - self._moved:
+            del self._placed[index]
+        self._new = {
+            index
+            for index, paragraph in enumerate(draft.paragraphs)
+            if index not in listed and index not in self._placed
+            if paragraph.text.strip() or paragraph.pictures
         }
-        kept = {*self._origins.values()}
-        self._gone = [line for line in old if line not in kept]
-        self._new = [index for index in new if index not in self._origins]
-        self._moved = dict(self._find_moves()) if can_move else {}
+        if not can_move:
+            self._reuse_deleted_lines()
+
+    def _find_origins(self) -> Iterator[tuple[int, FileLine]]:
+        """Yield each paragraph's index with its line, if the file has one of its shape there."""
+        unused = dict(self._file.by_origin)
+        for index, paragraph in enumerate(self._draft.paragraphs):
+            line = unused.pop(paragraph.origin, None) if paragraph.origin else None
+            if line and line.is_row == ("\t" in paragraph.text):
+                kinds = {line.kind, paragraph.kind}
+                if len(kinds) == 1 or kinds.isdisjoint(_APART):
+                    yield index, line
 
     def _find_lists(self) -> Iterator[_List]:
-        """Yield each run of empty rows that the draft fills with records or has resized."""
-        lines, draft, done = self._lines, self._draft, 0
-        for run in _runs_of_spare_rows(lines):
-            above = [line.split("\t") for line in reversed(lines[: run.start])]
-            others = [*takewhile(lambda row: is_example_row(row) or is_total_row(row), above)]
-            header = "\t".join(next(iter(above[len(others) :]), ()))
-            has_header = BLANK in lines[run.start] and "\t" in header and BLANK not in header
-            if has_header and (found := find_header(draft, header, done)) is not None:
-                rows = rows_below(draft, found, has_total_above=any(map(is_total_row, others)))
-                rows = self._without_printed_rows(rows, run.stop)
-                done = rows.stop
-                has_records = any(code_of_row(draft.paragraphs[at]) for at in rows)
-                printed = sum(bool(lines[at].strip()) for at in run)
-                is_labelled = not is_spare_row(lines[run.start].split("\t"))
-                is_resized = len(rows) != printed or not self._has_words(rows)
-                if has_records or (is_resized and not is_labelled):
-                    yield _List(run, rows)
-
-    def _without_printed_rows(self, rows: range, below: int) -> range:
-        """Return a list's paragraph indexes, cut off at the form's fixed rows below the list."""
-        printed = takewhile(lambda line: "\t" in line, self._lines[below:])
-        labels = {bare_words(line.partition("\t")[0]) for line in printed} - {""}
-
-        def is_of_list(index: int) -> bool:
-            row = self._draft.paragraphs[index]
-            return bool(code_of_row(row)) or bare_words(row.text.partition("\t")[0]) not in labels
-
-        return rows[: sum(1 for _ in takewhile(is_of_list, rows))]
-
-    def _has_words(self, rows: range) -> bool:
-        return not all(is_spare_row(self._draft.paragraphs[at].text.split("\t")) for at in rows)
-
-    def _file_lines(self) -> Iterator[_FileLine]:
-        """Yield the lines outside the lists, as a draft of the file would have them."""
-        lines = self._tidy.text.split("\n")
-        listed = {number for one in self._lists for number in one.lines}
-        for start, line in zip(starts_of(lines), lines, strict=True):
-            if line.strip() and not self._is_unlisted_example(line):
-                end = self._tidy.back(start, start + len(line))[1]
-                number = bisect_right(self._starts, end - 1) - 1
-                if number not in listed:
-                    indent = len(line) - len(line.lstrip(_INDENT))
-                    yield _FileLine(number, start + indent, line.strip(_INDENT))
-
-    def _is_unlisted_example(self, line: str) -> bool:
-        """Whether the line is a form's sample row, which the draft omits and the file keeps."""
-        cells = line.split("\t")
-        return len(cells) > 1 and is_example_row(cells) and find_header(self._draft, line) is None
-
-    def _own_paragraphs(self) -> list[int]:
-        """Return the indexes of the draft's paragraphs that have text and are in no list."""
-        listed = {index for one in self._lists for index in one.paragraphs}
-        return [
-            index
-            for index, paragraph in enumerate(self._draft.paragraphs)
-            if index not in listed and paragraph.text.strip() and not paragraph.is_pictured
-        ]
-
-    def _find_moves(self) -> Iterator[tuple[int, _FileLine]]:
-        """Yield (new paragraph's index, deleted line) for each move, and unlist that deletion."""
-        for index in self._new:
-            words = self._draft.paragraphs[index].text
-            for line in self._gone:
-                is_prose = "\t" not in words + line.text
-                if is_prose and fuzz.ratio(words, line.text) >= MIN_MOVED_RATIO:
-                    self._gone.remove(line)
-                    yield index, line
+        """Yield each run of spare rows that the draft fills with records, or with other rows."""
+        paragraphs, placed = self._draft.paragraphs, self._placed
+        indexes = {line.number: index for index, line in placed.items()}
+        for spare in self._file.spare_rows:
+            above = [
+                indexes[one] for one in range(spare.header, spare.lines.start) if one in indexes
+            ]
+            if not above:
+                continue
+            first = end = max(above) + 1
+            while end < len(paragraphs) and "\t" in paragraphs[end].text:
+                if end in placed and placed[end].number not in spare.lines:
                     break
+                end += 1
+            rows = range(first, end)
+            printed = [one for one in self._file.by_origin.values() if one.number in spare.lines]
+            is_as_printed = [*map(placed.get, rows)] == printed[: len(rows)]
+            if not is_as_printed or any(code_of_row(paragraphs[index]) for index in rows):
+                yield _List(spare.lines, rows)
+
+    def _keep_rows_in_place(self) -> None:
+        """Write the reordered rows of a table over each other, so that none is left empty."""
+        paragraphs = self._draft.paragraphs
+        for is_row, group in groupby(
+            range(len(paragraphs)), lambda at: "\t" in paragraphs[at].text
+        ):
+            own = [index for index in group if is_row and index in self._placed]
+            lines = sorted((self._placed[index] for index in own), key=lambda line: line.start)
+            self._placed |= zip(own, lines, strict=True)
+
+    def _reuse_deleted_lines(self) -> None:
+        """Write a new paragraph over a line that was deleted there; a sheet would keep it empty."""
+        lines, deleted = [*self._file.by_origin.values()], {*self._deleted()}
+        following = dict(zip([None, *lines], lines, strict=False))
+        for index in sorted(self._new):
+            line = following.get(self._placed.get(index - 1))
+            is_next = index == 0 or index - 1 in self._placed
+            is_row = "\t" in self._draft.paragraphs[index].text
+            if is_next and line and line in deleted and line.is_row == is_row:
+                self._placed[index] = line
+                self._new.remove(index)
 
     def replacements(self) -> list[Replacement]:
         """Return the changes to the file's own lines, in their order."""
         changes = [
-            Replacement(*self._tidy.back(one.start, one.start + len(one.text)), "", drops_line=True)
-            for one in self._gone
+            Replacement(
+                *self._file.tidy.back(one.start, one.start + len(one.text)), "", drops_line=True
+            )
+            for one in self._deleted()
         ]
-        for index, line in (self._origins | self._moved).items():
-            if line.text != self._draft.paragraphs[index].text:
+        for index, line in self._placed.items():
+            paragraph = self._draft.paragraphs[index]
+            is_only_marked = paragraph.is_pictured and not line.text.strip()
+            if line.text != paragraph.text and not is_only_marked:
                 changes += self._changes_in_line(line, index)
         return sorted(changes, key=lambda one: one.start)
 
-    def _changes_in_line(self, line: _FileLine, index: int) -> Iterator[Replacement]:
+    def _deleted(self) -> Iterator[FileLine]:
+        """Yield the lines that the draft lacks. A form keeps its spare rows and its sample rows."""
+        kept = {*self._placed.values()}
+        listed = {number for one in self._lists for number in one.lines}
+        spare = {number for one in self._file.spare_rows for number in one.lines}
+        for line in self._file.by_origin.values():
+            if line in kept or line.number in listed or not line.text.strip():
+                continue
+            cells = line.text.split("\t")
+            is_spare = line.number in spare and is_spare_row(cells)
+            if not (is_spare or (line.is_row and is_example_row(cells))):
+                yield line
+
+    def _changes_in_line(self, line: FileLine, index: int) -> Iterator[Replacement]:
         """Yield a line's replacements cell by cell, so that no value moves to a neighbour."""
         old_cells, new_cells = line.text.split("\t"), self._draft.paragraphs[index].text.split("\t")
         old_at, new_at = line.start, self._draft.starts[index]
-        line_start = self._starts[line.number]
-        first_column = self._text.count("\t", line_start, self._tidy.back(old_at, old_at)[0])
+        line_start = self._file.starts[line.number]
+        first_column = self._file.text.count(
+            "\t", line_start, self._file.tidy.back(old_at, old_at)[0]
+        )
         for column, (old, new) in enumerate(zip_longest(old_cells, new_cells, fillvalue="")):
             if len(old_cells) > 1 and not old.strip() and new.strip():
                 end = min(old_at, line.start + len(line.text))
                 start = min(
-                    self._tidy.back(end, end)[0], line_start + len(self._lines[line.number])
+                    self._file.tidy.back(end, end)[0],
+                    line_start + len(self._file.lines[line.number]),
                 )
                 is_yellow = self._is_highlighted(new_at, new_at + len(new))
                 own_column = first_column + column
@@ -193,9 +172,11 @@ class FilePlan:
         self, old: str, old_at: int, new: str, new_at: int
     ) -> Iterator[Replacement]:
         for change in find_changes(old, new) if old.strip() or new.strip() else ():
-            start, end = self._tidy.back(old_at + change.start, old_at + change.end)
+            start, end = self._file.tidy.back(old_at + change.start, old_at + change.end)
             if change.start == change.end and change.start:  # behind the character before
-                start = end = self._tidy.back(old_at + change.start - 1, old_at + change.start)[1]
+                start = end = self._file.tidy.back(
+                    old_at + change.start - 1, old_at + change.start
+                )[1]
             is_yellow = self._is_highlighted(new_at + change.new_start, new_at + change.new_end)
             words = new[change.new_start : change.new_end]
             yield Replacement(start, end, words, is_highlighted=is_yellow)
@@ -207,67 +188,81 @@ class FilePlan:
         """Return the cells to write into each of the file's lists that is not empty."""
         return [self._rows_of(one) for one in self._lists if self._has_words(one.paragraphs)]
 
+    def _has_words(self, rows: range) -> bool:
+        return not all(is_spare_row(self._draft.paragraphs[at].text.split("\t")) for at in rows)
+
     def _rows_of(self, listed: _List) -> ListRows:
         draft, marked = self._draft, set()
         for start, _ in self._highlighted:
-            index = bisect_right(draft.starts, start) - 1
+            index = draft.paragraph_at(start)
             if index in listed.paragraphs:
                 column = draft.text.count("\t", draft.starts[index], start)
                 marked.add((index - listed.paragraphs.start, column))
         rows = (split_cells(draft.paragraphs[index]) for index in listed.paragraphs)
-        cells = [
-            ["" if cell == (BLANK,) else "".join(map(piece_text, cell)) for cell in row]
-            for row in rows
-        ]
-        return ListRows(self._text.index(BLANK, self._starts[listed.lines.start]), cells, marked)
+        cells = [["" if cell == (BLANK,) else plain_text(cell) for cell in row] for row in rows]
+        start = self._file.text.index(BLANK, self._file.starts[listed.lines.start])
+        return ListRows(start, cells, marked)
 
     def added_lines(self) -> list[AddedLine]:
         """Return the paragraphs and rows to insert into the file or move in it, in order."""
-        numbers = {index: line.number for index, line in self._origins.items()}
+        numbers = {at: line.number for at, line in self._placed.items() if at not in self._moved}
         numbers |= {index: one.lines[-1] for one in self._lists for index in one.paragraphs}
-        added, after, pictures, new = [], -1, 0, {*self._new}
-        for index, paragraph in enumerate(self._draft.paragraphs):
-            if index in new:
-                added.append(self._added_line(index, after, pictures, numbers))
+        added, after = [], -1
+        for index in range(len(self._draft.paragraphs)):
+            if index in self._new or index in self._moved:
+                added.append(self._added_line(index, after, numbers))
             after = numbers.get(index, after)
-            pictures = pictures + 1 if paragraph.is_pictured else 0
         return added
 
-    def _added_line(
-        self, index: int, after: int, pictures: int, numbers: dict[int, int]
-    ) -> AddedLine:
+    def _added_line(self, index: int, after: int, numbers: dict[int, int]) -> AddedLine:
         paragraph, start = self._draft.paragraphs[index], self._draft.starts[index]
-        if paragraph.kind in {NOTE, MARGIN} or (paragraph.pictures and index not in self._moved):
+        if paragraph.kind in _APART or (paragraph.pictures and index not in self._moved):
             raise CannotCarry("正文里加了或挪了脚注、页眉或图片")
         if index in self._moved:
-            return AddedLine(after, self._moved[index].number, pictures=pictures, is_moved=True)
+            return AddedLine(after, self._placed[index].number, paragraph.text, is_moved=True)
         end = start + len(paragraph.text)
         spans = [
             (max(first, start) - start, min(last, end) - start)
             for first, last in self._highlighted
             if first < end and start < last
         ]
-        model = numbers[self._model_for(index, [*numbers])]
-        return AddedLine(after, model, paragraph.text, spans, pictures)
+        return AddedLine(after, self._model_for(index, numbers), paragraph.text, spans)
 
-    def _model_for(self, index: int, in_file: Sequence[int]) -> int:
-        """Return the index of the paragraph whose formatting a new one copies. Raises CannotCarry.
+    def _model_for(self, index: int, numbers: dict[int, int]) -> int:
+        """Return the line whose formatting a new paragraph copies. Raises CannotCarry.
 
-        That is the nearest of the same kind; for a row, one of its own table.
+        That is the nearest of the same kind, or else a deleted one; for a row, one of its table.
         """
         paragraphs = self._draft.paragraphs
         is_row = "\t" in paragraphs[index].text
 
-        def is_of_same_table(other: int) -> bool:
-            between = paragraphs[min(index, other) : max(index, other) + 1]
-            return all("\t" in paragraph.text for paragraph in between)
+        def fits(other: int) -> bool:
+            if is_row:
+                between = paragraphs[min(index, other) : max(index, other) + 1]
+                return all("\t" in paragraph.text for paragraph in between)
+            model = paragraphs[other]
+            return not ("\t" in model.text or model.kind in _APART or model.is_pictured)
 
-        if is_row:
-            fitting = [*filter(is_of_same_table, in_file)]
-        else:
-            fitting = [at for at in in_file if "\t" not in paragraphs[at].text]
-            fitting = [at for at in fitting if paragraphs[at].kind not in {NOTE, MARGIN}]
-        if not fitting:
-            raise CannotCarry("正文里加了表格" if is_row else "原文件里没有可以仿照的段落")
         kind = paragraphs[index].kind
-        return min(fitting, key=lambda at: (paragraphs[at].kind != kind, abs(at - index), at))
+        nearest = sorted(numbers, key=lambda at: (paragraphs[at].kind != kind, abs(at - index), at))
+        if (model := next(filter(fits, nearest), None)) is not None:
+            return numbers[model]
+        for line in self._deleted():
+            if not (is_row or line.is_row or line.kind in _APART):
+                return line.number
+        raise CannotCarry("正文里加了表格" if is_row else "原文件里没有可以仿照的段落")
+
+
+def _longest_rising(values: dict[int, int]) -> set[int]:
+    """Return as many keys as possible whose values rise in the order of the dictionary."""
+    ends: list[int] = []  # for each length, the key that ends such a run on the lowest value
+    previous: dict[int, int | None] = {}
+    for key, value in values.items():
+        length = bisect_left(ends, value, key=values.__getitem__)
+        previous[key] = ends[length - 1] if length else None
+        ends[length : length + 1] = [key]
+    kept, last = set(), ends[-1] if ends else None
+    while last is not None:
+        kept.add(last)
+        last = previous[last]
+    return kept

@@ -5,17 +5,11 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.lib.personal_numbers import find_numbers
-from daibiao.papers.reports.drafts.draft import (
-    Chip,
-    Draft,
-    DraftInset,
-    Paragraph,
-    piece_text,
-    read_line,
-)
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Chip, Draft, DraftInset, Paragraph, piece_text
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.list_rows import is_list_code
 from daibiao.papers.reports.facts.store import names_person
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit, apply_edits
 from daibiao.text.prose.quantities.slots import find_slots
 
 MASK = "XX"
@@ -42,23 +36,22 @@ def hide_in_draft(draft: Draft, hide: Callable[[str], str]) -> Draft:
 def _mask_paragraph(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:
     text = paragraph.text
     edits = [*_mask_chips(paragraph), *_mask_numbers(text)]
-    edits += [TextEdit(start=found.start, end=found.end, text=MASK) for found in find_numbers(text)]
+    edits += [Edit(found.start, found.end, (MASK,)) for found in find_numbers(text)]
     if names is not None:
         edits += [_mask_name(match) for match in names.finditer(text)]
-    words = apply_edits(text, edits).text
-    return replace(paragraph, pieces=read_line(words))
+    joins = (p for p in paragraph.pieces if not isinstance(p, DraftInset) or p.joins)
+    plain = Draft((replace(paragraph, pieces=tuple(joins)),)).without_chips()
+    return apply_edits(Document(plain), edits).draft.paragraphs[0]
 
 
-def _mask_chips(paragraph: Paragraph) -> Iterator[TextEdit]:
+def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
     at = 0
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
         if isinstance(piece, Chip) and _tells_something(piece):
-            yield TextEdit(start=start, end=at, text=MASK)
+            yield Edit(start, at, (MASK,))
         elif isinstance(piece, DraftInset) and piece.key:
-            yield TextEdit(start=at, end=at, text=NO_PICTURE)
-        elif isinstance(piece, DraftInset) and piece.joins:
-            yield TextEdit(start=at, end=at, text=piece.token)
+            yield Edit(at, at, (NO_PICTURE,))
 
 
 def _tells_something(chip: Chip) -> bool:
@@ -66,16 +59,16 @@ def _tells_something(chip: Chip) -> bool:
     return chip.is_quantity or names_person(chip.code) or is_list_code(chip.code)
 
 
-def _mask_numbers(text: str) -> Iterator[TextEdit]:
+def _mask_numbers(text: str) -> Iterator[Edit]:
     """Mask each quantity except its unit; blanks stay."""
     for slot in find_slots(text):
         if not slot.is_placeholder:
             unit = len(slot.unit) if slot.text.endswith(slot.unit) else 0
-            yield TextEdit(start=slot.start, end=slot.end - unit, text=MASK)
+            yield Edit(slot.start, slot.end - unit, (MASK,))
 
 
-def _mask_name(match: re.Match[str]) -> TextEdit:
+def _mask_name(match: re.Match[str]) -> Edit:
     """Mask a name, keeping the kind of place: XX镇, XX村."""
     kind = _PLACE_SUFFIX.search(match[0])
     text = MASK + (kind[0] if kind else "X" if len(match[0]) > 2 else "")  # noqa: PLR2004
-    return TextEdit(start=match.start(), end=match.end(), text=text)
+    return Edit(match.start(), match.end(), (text,))

@@ -3,8 +3,10 @@
 from functools import lru_cache
 
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.origins import has_origins, with_origins_in
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.file_plan import CannotCarry, FilePlan
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
+from daibiao.papers.reports.export.source_file import SourceFile
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable, ReadsOtherwise, Replacement, Spans
 from daibiao.text.documents.file_cleaning import clean_any_file, clean_file, describe_cleaning
@@ -17,17 +19,18 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
     """Return the file with the draft's words wherever they differ from its own. Raises CannotCarry.
 
     What is new within the `highlighted` spans of the draft is marked in yellow. What its pages do
-    not show is left out. A list gets as many rows as the draft has.
+    not show is left out. A list gets as many rows as the draft has. A signed text is stored without
+    origins, and is first aligned with the file.
     """
     try:
-        given, is_clean = _prepare(package)
-        pictures = [inset.key for inset in given.carried.held if inset.key]
-        if pictures != [inset.key for _, inset in draft.insets if inset.key]:
+        file, content, is_clean = _prepare(package)
+        if _pictures(file.draft) != _pictures(draft):
             raise CannotCarry("正文里增删了图片")
         is_sheet = is_workbook(package)
-        plan = FilePlan(given.text, draft, highlighted, can_move=not is_sheet)
+        placed = draft if has_origins(draft) else with_origins_in(draft, file.draft)
+        plan = FilePlan(file, placed, highlighted, can_move=not is_sheet)
         write = fill_workbook if is_sheet else replace_words
-        filled = write(given.package, plan.replacements(), plan.list_rows(), plan.added_lines())
+        filled = write(content, plan.replacements(), plan.list_rows(), plan.added_lines())
         return filled if is_clean else clean_file(filled).package
     except ReadsOtherwise as error:
         raise CannotCarry(f"{error.place}写进去会和页面上的不一样") from error
@@ -36,17 +39,23 @@ def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> byte
 
 
 @lru_cache(maxsize=1)
-def _prepare(package: bytes) -> tuple[UploadedReport, bool]:
-    """Return the parsed file, and whether its hidden content is already removed.
+def _prepare(package: bytes) -> tuple[SourceFile, bytes, bool]:
+    """Return the parsed file, the bytes to fill, and whether their hidden content is removed.
 
     A Word file is cleaned before filling, while small and once for all copies, if it then reads the
     same. A workbook is cleaned last, since a replaced cell leaves its old text behind.
     """
-    given = read_template(package)
-    if is_workbook(package):
-        return given, False
-    cleaned = read_template(clean_file(package).package)
-    return (cleaned, True) if cleaned == given else (given, False)
+    given = parse_file(package)
+    file = SourceFile(given.document)
+    if not is_workbook(package):
+        cleaned = clean_file(package).package
+        if cleaned is package or parse_file(cleaned).document == given.document:
+            return file, cleaned, True
+    return file, given.package, False
+
+
+def _pictures(draft: Draft) -> list[str]:
+    return [key for paragraph in draft.paragraphs for key in paragraph.pictures]
 
 
 def hidden_content_notice(package: bytes) -> str:

@@ -5,9 +5,8 @@ from contextlib import suppress
 
 from daibiao.core.files.models import Attachment
 from daibiao.core.files.queries import content_of, files_of
-from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.draft import PICTURE_KEY_CHARS, Draft
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
 from daibiao.text.documents.paper import Picture
 
 

@@ -9,17 +9,20 @@ from django.db import transaction
 from django.utils import timezone
 
 from daibiao.core.files.actions import attach_picture, detach_from_county_row, link_attachment
-from daibiao.core.files.queries import files_of
+from daibiao.core.files.queries import content_of, files_of
 from daibiao.core.places.models import County, Township
 from daibiao.core.places.shared_rows import as_shared, save_shared
 from daibiao.core.registers.actions import delete, save
 from daibiao.core.registers.author import Author
 from daibiao.lib.personal_numbers import NumberKind
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.cell_links import cells_by_key, linked_cells, with_linked_cells
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.origins import with_origins_in
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.export.word_files import read_word_file, store_upload
 from daibiao.papers.reports.models import Template
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
-from daibiao.papers.reports.uploads.structure import SourceStructure, load_structure
 from daibiao.records.catalogue.reader import OUTSIDER, Reader
 from daibiao.text.documents.package_words import words_of_package
 
@@ -33,7 +36,7 @@ def save_town_template(
     name, past = without_residents(name, past, [township.pk])
     existing = Template.with_deleted.filter(township=township, name=name).first()
     template = existing or Template(township=township, name=name)
-    _fill(template, past)
+    _fill(template, past.document)
     save(row=template, township=township.pk, by=by)
     attached = {file.brought: file for file in files_of(template)}
     old = [file for digest, file in attached.items() if digest not in past.pictures]
@@ -63,7 +66,11 @@ def save_county_template(
     name, past = without_residents(name, past, [*towns])
     existing = Template.objects.filter(county=county, name=name).first()
     template = existing or Template(county=county, name=name)
-    _fill(template, past)
+    hide = mask_for_all_towns(given.package, [*towns])
+    file, draft = store_upload(given, hide(given.text), hide), past.document.draft
+    if file:  # it has lost its tracked changes and hidden rows, so later paragraphs have moved up
+        draft = with_origins_in(draft, parse_file(content_of(file)).document.draft)
+    _fill(template, _with_links_of(existing, Document(draft)) if existing else Document(draft))
     save_shared(row=template, by=by)
     attached = {file.brought: file for file in files_of(template)}
     old = [file for digest, file in attached.items() if digest not in past.pictures]
@@ -71,8 +78,7 @@ def save_county_template(
     for digest in past.pictures.keys() - attached.keys():
         picture = past.pictures[digest]
         attach_picture(row=template, township=None, brought=digest, picture=picture, by=by)
-    hide = mask_for_all_towns(given.package, [*towns])
-    if file := store_upload(given, hide(given.text), hide):
+    if file:
         link_attachment(attachment=file, row=template, township=None, by=by)
     return template
 
@@ -92,11 +98,11 @@ def without_residents(
 ) -> tuple[str, UploadedReport]:
     """Return a template's name and upload with 某 for residents and X in mobile numbers.
 
-    Any user may read a template. The text keeps its length, so pictures and notes keep their
-    offsets.
+    Any user may read a template.
     """
     anonymize = partial(_anonymize, Reader(OUTSIDER, towns), {NumberKind.MOBILE})
-    return anonymize(name), replace(past, text=anonymize(past.text))
+    draft = past.document.draft.with_words(anonymize(past.text))
+    return anonymize(name), replace(past, document=Document(draft))
 
 
 def _anonymize(reader: Reader, numbers: Collection[NumberKind], text: str) -> str:
@@ -120,19 +126,37 @@ def set_template_deleted(*, template: Template, is_deleted: bool, by: Author) ->
     save(row=template, township=template.township_id or 0, by=by)
 
 
-def words_to_fill(template: Template) -> tuple[str, SourceStructure]:
-    """Return a template's text and structure, from its Word file (unmasked) if it has one."""
+def text_of_template(template: Template) -> str:
+    return load_document(template.document).draft.text
+
+
+def document_to_renew(template: Template) -> Document:
+    """Return a template's stored document, without the county's links."""
+    return Document(load_document(template.document).draft.without_chips())
+
+
+def document_to_fill(template: Template) -> Document:
+    """Return the same, but from its Word or Excel file (unmasked) if it has one."""
     with suppress(Refused):
         if package := read_word_file(template):
-            upload = read_template(package)
-            return upload.text, upload.carried
-    return template.text, load_structure(template.headings, template.beside)
+            return parse_file(package).document
+    return document_to_renew(template)
 
 
-def _fill(template: Template, past: UploadedReport) -> None:
-    template.text, template.beside = past.text, past.carried.as_json
-    template.headings, template.is_borrowed = dict(past.carried.headings), None
-    template.deleted_at = None
+def _with_links_of(template: Template, new: Document) -> Document:
+    """Return the document that replaces a template's, with the links of its cells.
+
+    Cells without a label are told apart only by their order, so all cells must be the same.
+    """
+    old = load_document(template.document).draft
+    old_keys, new_keys = ([key for key, _ in cells_by_key(one.text)] for one in (old, new.draft))
+    links = {key: one for key, one in linked_cells(old).items() if key[0] or old_keys == new_keys}
+    return with_linked_cells(new, links)
+
+
+def _fill(template: Template, document: Document) -> None:
+    template.document = dump_document(document)
+    template.is_borrowed = template.deleted_at = None
 
 
 @transaction.atomic

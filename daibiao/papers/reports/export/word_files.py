@@ -15,10 +15,10 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import UnreadableFile
 from daibiao.lib.sheets.sheet_xml import edit_workbook
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, with_hidden_words
 from daibiao.papers.reports.models import Report
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_template
 from daibiao.records.catalogue.reader import Reader
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import NotFillable, Spans
@@ -76,7 +76,7 @@ def store_checked_upload(package: bytes, draft: Draft) -> Attachment | None:
     with suppress(Refused, NotFillable):
         shown = all_words(without_hidden_content(package).package)
         if shown is not None and all_words(fill_own_file(package, draft)) == shown:
-            upload = read_template(package)
+            upload = parse_file(package)
             return store_upload(upload, upload.text)
     return None
 

@@ -7,22 +7,24 @@ from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling
-from daibiao.papers.reports.drafts.draft import Chip, Piece, merge_text
-from daibiao.papers.reports.drafts.fields import TemplatePlace
-from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
-from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
-from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import (
+from daibiao.papers.reports.drafts.blanks import (
     COLUMN,
     FIGURE,
     FOR_ALL,
     FOR_ONE,
     TemplateBlank,
     TemplateBlanks,
-    counted_chip,
 )
+from daibiao.papers.reports.drafts.chip_values import number_of
+from daibiao.papers.reports.drafts.draft import Chip, Piece, chip, merge_text
+from daibiao.papers.reports.drafts.fields import TemplatePlace
+from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
+from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
+from daibiao.papers.reports.filling.subject_columns import SubjectColumns
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign
+from daibiao.papers.reports.uploads.renewing.numbers import is_doubtful_zero
+from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 
 Choices = list[tuple[str, str]]  # links with their labels
 _NOUNS = {
@@ -137,3 +139,12 @@ class BlankLinker:
             said = "" if link.startswith(FIGURE) else link
             kept.add(TemplatePlace(blank.start, blank.end, blank=blank.mark, link=said))
         return kept
+
+
+def counted_chip(code: str, per: str, context: ReportContext) -> Chip | None:
+    """Return a figure's value; None where it is unknown, or known only as a lower bound."""
+    counted = context.values.get(code)
+    if counted is None or counted.unfilled or is_doubtful_zero(counted, context.values):
+        return None
+    words = number_of(code, per, context)
+    return chip(code, words, per) if words else None

@@ -18,7 +18,7 @@ from daibiao.papers.reports.drafts.fixes import remove_marks
 from daibiao.papers.reports.drafts.review import DraftReview
 from daibiao.papers.reports.editing.settling import dismiss
 from daibiao.papers.reports.editing.storage import store_fields, write_keeping_links
-from daibiao.papers.reports.export.templates import set_template_borrowed
+from daibiao.papers.reports.export.templates import set_template_borrowed, text_of_template
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.stored_table import table_of
@@ -102,10 +102,12 @@ def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
     """Store on a report and its template whether another office wrote that. Raises NotAllowed."""
     source = PaperSource.load(report.source)
     templates = Template.with_deleted.filter(township=report.township_id or 0)
-    template = next((one for one in templates if digest_of(one.text) == source.template), None)
+    template = next(
+        (one for one in templates if digest_of(text_of_template(one)) == source.template), None
+    )
     if template is None or source.is_borrowed == is_borrowed:
         return
     set_template_borrowed(template=template, is_borrowed=is_borrowed, by=by)
-    numbers = PaperSource.of_text(template.text, is_borrowed=is_borrowed).numbers
+    numbers = PaperSource.of_text(text_of_template(template), is_borrowed=is_borrowed).numbers
     said = replace(source, is_borrowed=is_borrowed, numbers=numbers)
     store_fields(report, by, "说明了是谁的稿子", source=said.dump())

@@ -11,7 +11,11 @@ from daibiao.core.places.shared_rows import save_shared
 from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.export.templates import words_to_fill
+from daibiao.papers.reports.drafts.cell_links import cells_by_key, with_linked_cells
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Chip
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
+from daibiao.papers.reports.export.templates import document_to_fill
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
 from daibiao.papers.reports.filling.lists.choices import (
@@ -25,7 +29,6 @@ from daibiao.papers.reports.filling.lists.headings import HeadingReader, link_na
 from daibiao.papers.reports.filling.lists.reading import heading_reader, read_lists
 from daibiao.papers.reports.filling.lists.registers import listed_registers
 from daibiao.papers.reports.filling.lists.settings import OPEN, ListSettings, dump_lists, load_lists
-from daibiao.papers.reports.filling.opened_form import CellKey, cells_by_key
 from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, form_cells
 from daibiao.papers.reports.reader.tables.headings import figure_for_headings
@@ -49,7 +52,7 @@ class LinkedColumn:
 class LinkedCell:
     """A number cell with the county's chosen figure `code`; `settled` names its headings' one."""
 
-    key: CellKey
+    key: int  # its offset in the template
     name: str
     code: str
     settled: str
@@ -61,8 +64,8 @@ class CountyTemplate:
     def __init__(self, template: Template, town: Township, year: int, by: Author) -> None:
         self.template, self._by = template, by
         self._scope = ReportScope(town, Period.year(year))
-        self._text, structure = words_to_fill(template)
-        self._read = read_lists(self._text, structure, self._scope, by)
+        self._stored = load_document(template.document)
+        self._read = read_lists(Document(self._stored.draft.without_chips()), self._scope, by)
         self._lists = [one.settings for one in self._read.found]
 
     def _reader(self, settings: ListSettings) -> HeadingReader:
@@ -85,20 +88,21 @@ class CountyTemplate:
 
     @cached_property
     def cells(self) -> list[LinkedCell]:
-        text, stored = self._read.text, {tuple(key): code for *key, code in self.template.cells}
+        text = self._read.document.draft.text
+        stored = {placed.start: placed.chip.code for placed in self._stored.draft.chips}
         asked = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
         cells = []
-        for key, place in cells_by_key(text):
+        for _, place in cells_by_key(text):
             cell = asked.get(place.start)
             if cell and cell.kind is CellKind.NUMBER and not (cell.is_total or cell.is_spare):
                 labels, _ = split_time((*cell.beside, *cell.above), frame_of(self._scope))
                 figure = figure_of(figure_for_headings(labels)[0])
                 name = figure.name if figure else ""
-                cells.append(LinkedCell(key, cell.name, stored.get(key, ""), name))
+                cells.append(LinkedCell(place.start, cell.name, stored.get(place.start, ""), name))
         return cells[:MAX_LINKED_CELLS]
 
     @transaction.atomic
-    def store(self, columns: Mapping[str, str], cells: Mapping[CellKey, str]) -> None:
+    def store(self, columns: Mapping[str, str], cells: Mapping[int, str]) -> None:
         """Store the county's links for columns and cells; an empty one lets the heading decide.
 
         Raises NotAllowed, ChoiceGone.
@@ -118,6 +122,11 @@ class CountyTemplate:
             )
         if not all(map(figure_of, filter(None, cells.values()))):
             raise ChoiceGone
-        self.template.form_key, self.template.lists = form_key(self._text), dump_lists(lists)
-        self.template.cells = [[*key, code] for key, code in cells.items() if code]
+        plain = Document(self._stored.draft.without_chips())
+        places = cells_by_key(plain.draft.text)
+        links = {key: Chip(code, "") for key, one in places if (code := cells.get(one.start))}
+        self.template.document = dump_document(with_linked_cells(plain, links))
+        # A town knows the form by its file, in which a county's own telephone is not masked.
+        self.template.form_key = form_key(document_to_fill(self.template).draft.text)
+        self.template.lists = dump_lists(lists)
         save_shared(row=self.template, by=self._by)

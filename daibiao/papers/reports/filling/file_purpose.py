@@ -3,7 +3,7 @@
 from enum import Enum, auto
 
 from daibiao.figures.subjects import KINDS_WITH_RECORD, SubjectKind
-from daibiao.papers.reports.uploads.renewing.compose import is_of_earlier_year, is_template
+from daibiao.papers.reports.drafts.compose import is_of_earlier_year, is_template
 from daibiao.papers.reports.uploads.renewing.source_town import source_town_of
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.cells import is_blank_cell, tables_in

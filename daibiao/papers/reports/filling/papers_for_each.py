@@ -20,8 +20,16 @@ from daibiao.lib.text_alignment import Alignment
 from daibiao.office.dossier.overview import seats_in
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
-from daibiao.papers.reports.drafts.conversion import chip_and_unit
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece
+from daibiao.papers.reports.drafts.blanks import (
+    COLUMN,
+    FOR_ALL,
+    FOR_ONE,
+    TemplateBlank,
+    TemplateBlanks,
+)
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip_and_unit
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.fields import TemplatePlace, follow_fields
 from daibiao.papers.reports.drafts.review import OpenPlace, open_places
 from daibiao.papers.reports.drafts.serialization import from_stored
@@ -32,19 +40,12 @@ from daibiao.papers.reports.facts.own_columns import NAME, record_kind_of
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS, ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.filling.blank_links import counted_chip
 from daibiao.papers.reports.filling.lists.rows import write_lists
 from daibiao.papers.reports.filling.lists.settings import ListSettings, load_lists
 from daibiao.papers.reports.filling.paper_scope import PaperSubject, scope_of, subjects_of
 from daibiao.papers.reports.filling.rescoping import links_for, rescope_report
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
-from daibiao.papers.reports.filling.template_blanks import (
-    COLUMN,
-    FOR_ALL,
-    FOR_ONE,
-    TemplateBlank,
-    TemplateBlanks,
-    counted_chip,
-)
 from daibiao.papers.reports.links import NO_LINKS, Links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report, load_context
@@ -52,7 +53,6 @@ from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 
@@ -60,7 +60,6 @@ SUBJECTS_AT_ONCE = 30  # one statement counts for all of them, and may have only
 CHARS_BEFORE = 10
 _CLAUSE_END = lazy_re("[，。；\t\n]")
 _DATE_LINE = lazy_re("[^年月\t：]{1,5}年[^年月]{1,3}月[^年月]{1,4}日")
-Change = tuple[int, int, Sequence[Piece]]
 
 
 @dataclass(frozen=True)
@@ -193,13 +192,14 @@ class SettledPaper:
             yield from (self._paper_for(one, context) for one in batch)
 
     def _paper_for(self, one: PaperSubject, context: ReportContext) -> PaperForOne:
-        changes = [(start, end, (one.name,)) for start, end in self._names]
+        changes = [Edit(start, end, (one.name,)) for start, end in self._names]
         fillings = ((blank, self._filling(blank, one, context)) for blank in self.template.blanks)
-        written = [(*blank.in_template, pieces) for blank, pieces in fillings if pieces]
-        filled = self.template.draft.changed_all(_without_overlaps([*changes, *written]))
-        draft = with_column_sums(filled)
-        left = [TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left]
-        followed = follow_fields(left, self.template.draft.text, draft.text)
+        written = [Edit(*blank.in_template, pieces) for blank, pieces in fillings if pieces]
+        left = (TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left)
+        template = Document(self.template.draft, tuple(left))
+        filled = apply_edits(template, _first_at_each_place([*changes, *written]))
+        draft = with_column_sums(filled.draft)
+        followed = follow_fields(filled.fields, filled.draft.text, draft.text)
         still_open = open_places(draft, {(p.start, p.end) for p in followed})
         return PaperForOne(one, draft, still_open, self.template.draft)
 
@@ -245,7 +245,7 @@ class SettledPaper:
         """The figures that the program is sure of in the template's blanks, by their offsets."""
         text = self.template.draft.text
         context = load_context(self.scope, self.scope.year, text=text)
-        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
+        bindings = bindings_of(text, context)
         return {one.slot.start: one for one in bindings if one.figure and one.slot.is_placeholder}
 
     @cached_property
@@ -320,10 +320,10 @@ class SettledPaper:
         return (words.removesuffix(unit),) if words else ()
 
 
-def _without_overlaps(changes: Sequence[Change]) -> Iterator[Change]:
-    """Yield the changes, skipping any that overlaps an earlier one in the list."""
+def _first_at_each_place(edits: Sequence[Edit]) -> Iterator[Edit]:
+    """Yield the edits, skipping any that overlaps an earlier one in the list."""
     taken: set[int] = set()
-    for start, end, pieces in changes:
-        if taken.isdisjoint(range(start, end)):
-            taken.update(range(start, end))
-            yield start, end, pieces
+    for edit in edits:
+        if taken.isdisjoint(offsets := range(edit.start, edit.end)):
+            taken.update(offsets)
+            yield edit

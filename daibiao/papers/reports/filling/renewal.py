@@ -1,24 +1,14 @@
 """Renew a past report with this year's registers. Every interface goes through here."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from daibiao.core.places.models import County, Township
-from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.checking.linked_blanks import fill_from_links
 from daibiao.papers.reports.checking.linked_values import LinkedValue
 from daibiao.papers.reports.drafts.charts import redraw_charts
-from daibiao.papers.reports.drafts.conversion import draft_of
-from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.from_earlier import EarlierReport, recognize_sentences
-from daibiao.papers.reports.drafts.template_places import replaced_values
-from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
-from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.links import Links
-from daibiao.papers.reports.queries import load_context, signed_texts
-from daibiao.papers.reports.uploads.renewing.compose import (
+from daibiao.papers.reports.drafts.compose import (
     ANY_TEXT,
     RenewalOptions,
     RenewedText,
@@ -27,6 +17,17 @@ from daibiao.papers.reports.uploads.renewing.compose import (
     is_of_another_year,
     is_of_earlier_year,
 )
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.from_earlier import (
+    EarlierReport,
+    with_signed_figures,
+    without_repeated_marks,
+)
+from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.links import Links
+from daibiao.papers.reports.queries import load_context, signed_texts
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks
@@ -36,26 +37,19 @@ NO_FACT = "大模型认为台账里没有这个数，请核对后填写"
 
 
 def renew_for(
-    scope: ReportScope,
-    year: int,
-    text: str,
-    pictures: Sequence[int] = (),
-    job: RenewalOptions = ANY_TEXT,
+    scope: ReportScope, year: int, given: Document, job: RenewalOptions = ANY_TEXT
 ) -> tuple[RenewedText, ReportContext]:
-    """Update an uploaded text from the records; return the result and the counted values.
+    """Update an uploaded document from the records; return the result and the counted values.
 
     Sentences found in the town's signed editions keep their figures.
     """
     signed = [] if scope.subject else signed_texts(scope.place, year)
-    settled = recognize_sentences(text, signed, scope.period)
-    taken = {chosen.start for chosen in job.chosen}
-    others = (chosen for chosen in settled.chosen if chosen.start not in taken)
-    settled = replace(settled, chosen=(*job.chosen, *others))
+    template, text = with_signed_figures(given, signed, scope.period), given.draft.text
     may_be_past = job.renews is not False and not scope.is_several_years
     is_past = may_be_past and is_of_another_year(text, year)
-    codes = (chosen.code for chosen in settled.chosen)
+    codes = (placed.chip.code for placed in template.draft.chips)
     counted = load_context(scope, year, codes, text, is_past=is_past)
-    return compose(text, counted, pictures, settled, job), counted
+    return compose(template, counted, job), counted
 
 
 def template_job(
@@ -76,11 +70,11 @@ def template_job(
 
 def renew_report(scope: ReportScope, year: int, earlier: EarlierReport) -> Draft:
     """Return the draft of an earlier stored report with its numbers and dates updated."""
-    text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(scope.period)
-    codes = (chosen.code for chosen in settled.chosen)
+    template, text = earlier.template, earlier.draft.text
+    codes = (placed.chip.code for placed in template.draft.chips)
     counted = load_context(scope, year, codes, text, is_past=not scope.is_several_years)
-    composed = compose(text, counted, structure.pictures, settled)
-    return redraw_charts(earlier.restore_layout(draft_of(composed, structure)), counted)
+    composed = compose(template, counted, RenewalOptions(periods=(earlier.period, scope.period)))
+    return redraw_charts(without_repeated_marks(composed.draft), counted)
 
 
 @dataclass(frozen=True)
@@ -104,12 +98,9 @@ def with_links(
 ) -> LinkedRenewal:
     """Fill an updated text's blanks from the links in a model's reply, without storing it."""
     reader = linking.reader
-    template = replaced_values(composed.template, reader.draft.text)
+    template = composed.document.places
     result = fill_from_links(reader, [], answer.links, guessed_chips(reader.draft, town), template)
-    alignment = Alignment(reader.draft.text, composed.text)
-    spans = {
-        composed.edited.back(*alignment.span(one.start, one.end)): one for one in result.fillings
-    }
+    spans = {composed.edited.back(one.start, one.end): one for one in result.fillings}
 
     def is_kept(start: int, end: int) -> bool:
         return not any(first < end and start < last for first, last in spans)
@@ -125,7 +116,7 @@ def with_links(
         bindings=tuple(one for one in composed.bindings if is_kept(one.slot.start, one.slot.end)),
         open=tuple(sorted([*still_open, *opened], key=lambda place: place.start)),
     )
-    filled = {composed.tidy.back(*span): one.linked for span, one in spans.items() if one.linked}
+    filled = {composed.tidied.back(*span): one.linked for span, one in spans.items() if one.linked}
     remarks = [
         f"复核意见：{sentence.text}  {answer.remarks[key]}"
         for sentence, key in reader.sentence_keys.items()

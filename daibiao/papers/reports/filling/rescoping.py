@@ -22,6 +22,7 @@ from daibiao.papers.reports.checking.linked_blanks import (
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
@@ -43,7 +44,6 @@ from daibiao.papers.reports.filling.paragraph_scope import (
 )
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns, cited_column
-from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.filling.title_quarter import with_quarter
 from daibiao.papers.reports.filling.value_table import RowGone
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand

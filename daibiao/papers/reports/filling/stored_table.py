@@ -10,12 +10,12 @@ from functools import cached_property
 from daibiao.lib.cache import LruCache
 from daibiao.papers.reports.check_results import ValueVerdict, VerdictCounts
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.blanks import TemplateBlanks, earlier_words
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.language_model import cached_model_results
 from daibiao.papers.reports.drafts.review import DraftReview, ShownChip
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
-from daibiao.papers.reports.drafts.template_places import earlier_words
 from daibiao.papers.reports.facts.phrase_meanings import remembered_figures
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -24,7 +24,6 @@ from daibiao.papers.reports.filling.lists.cells import TooManyRows
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.filling.paragraph_scope import scopes_of
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
-from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
 from daibiao.papers.reports.filling.todo_list import (
     TodoItem,
     TodoKind,

@@ -5,13 +5,13 @@ from dataclasses import dataclass, replace
 
 from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.compose import RenewedText, UnfilledPlace
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.value_table import ValueRow, value_rows
 from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import RememberedFigures, phrase_at
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, UnfilledPlace
 
 
 @dataclass(frozen=True)

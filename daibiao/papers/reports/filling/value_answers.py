@@ -11,8 +11,8 @@ from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.drafts.blanks import remembered
 from daibiao.papers.reports.drafts.fields import TemplatePlace
-from daibiao.papers.reports.drafts.template_places import remembered
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,

@@ -20,13 +20,13 @@ from daibiao.papers.reports.check_results import (
 )
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.period_records import PeriodRecords
-from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file, plain_document
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.incoming import MAX_SENTENCE_CHARS, without_marks
 from daibiao.text.documents import docx
@@ -127,7 +127,7 @@ class VerifiedPaper:
 
 def verify_paper(source: Path | bytes, facts: ReportFacts) -> VerifiedPaper:
     """Read a file and check it. Raises Refused, with one sentence on the file or the year."""
-    return verify_upload(read_uploaded_report(source), facts)
+    return verify_upload(parse_file(source, with_blanks=False), facts)
 
 
 def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
@@ -152,12 +152,12 @@ def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
 
 def verify_text(text: str, facts: ReportFacts) -> VerifiedPaper:
     """Check a text that was read already, whatever its length and the records."""
-    upload = UploadedReport(text)
+    upload = UploadedReport(plain_document(text))
     return _verified(upload, _draft_of(upload), facts)
 
 
 def _draft_of(upload: UploadedReport) -> Draft:
-    return draft_as_written(upload.text, upload.carried, without_marks)
+    return as_written(upload.document, without_marks)
 
 
 def _verified(upload: UploadedReport, draft: Draft, facts: ReportFacts) -> VerifiedPaper:

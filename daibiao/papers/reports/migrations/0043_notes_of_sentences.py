@@ -9,9 +9,12 @@ A sentence is known by the fingerprint that the running program gives it, so its
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from django.db import migrations
+
+from daibiao.papers.reports.migrations._tokens import read_sentence
 
 if TYPE_CHECKING:
     from daibiao.papers.reports.drafts.margin_notes import MarginNote
@@ -56,8 +59,9 @@ def _with_facts(
     from daibiao.papers.reports.drafts import sentence_notes  # noqa: PLC0415 - as above
 
     by_identity = {sentence.identity: sentence for sentence in present}
+    parsed = [replace(note, pieces=read_sentence(note.text)) for note in notes]
     gone = [
-        old for old in sentence_notes.originals_in(notes) if old.note.identity not in by_identity
+        old for old in sentence_notes.originals_in(parsed) if old.note.identity not in by_identity
     ]
     noted = {note.identity for note in notes if note.kind == "own"}
     for note in notes:

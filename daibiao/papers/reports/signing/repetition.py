@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from django.db.models import QuerySet
 
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
+from daibiao.papers.reports.export.templates import text_of_template
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import (
     draft_of_report,
@@ -57,9 +58,10 @@ def _last_years_paper(report: Report) -> list[str]:
     if papers := same or alike:
         return [prose_of(draft_of_report(papers[0]))]
     uploaded = newest_template(report.township) if report.township and not report.book else None
-    if uploaded is None or parse(uploaded.text).reported_year() != report.year - 1:
+    if uploaded is None or is_borrowed(uploaded):
         return []
-    return [] if is_borrowed(uploaded) else [uploaded.text]
+    text = text_of_template(uploaded)
+    return [text] if parse(text).reported_year() == report.year - 1 else []
 
 
 def _other_towns_papers(report: Report) -> list[str]:

@@ -33,7 +33,13 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import find_list_drifts
 from daibiao.papers.reports.models import Edition, Report
-from daibiao.papers.reports.queries import kept_of, load_report_context, period_of, review_of
+from daibiao.papers.reports.queries import (
+    document_of,
+    kept_of,
+    load_report_context,
+    period_of,
+    review_of,
+)
 from daibiao.papers.reports.signing.caveats import SigningCaveat, caveats_of
 from daibiao.papers.reports.signing.editions import (
     SignOffBlockers,
@@ -180,7 +186,8 @@ def digest_of_copies(copies: Sequence[tuple[str, Draft]]) -> str:
 def _signed_file(report: Report, edition: Edition) -> Attachment | None:
     """Store the report's original Word or Excel file with the signed text; None if impossible."""
     with suppress(CannotCarry, FileRejected):
-        if content := filled_file(report, from_stored(edition.paragraphs)):
+        signed = document_of(report).with_text(from_stored(edition.paragraphs))
+        if content := filled_file(report, signed.draft):
             return store_word_file(content)
     return None
 

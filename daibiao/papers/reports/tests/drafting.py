@@ -10,7 +10,7 @@ from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.editing.paragraph_edits import ParagraphDecision, decide
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -19,6 +19,7 @@ from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Suggestion
 from daibiao.records.supervision.models import Inspection
 from tests.support.builders import OPERATOR, a_deputy
+from tests.support.token_lines import read_line, tokens_of
 
 LAST_YEARS_SPEECH = """\
 青山镇2024年人大工作报告
@@ -91,7 +92,7 @@ def retype(report: Report, old: str, new: str) -> None:
     """Change words as the editor does: each paragraph keeps its recipe."""
     before = draft_of_report(report)
     paragraphs = (
-        Paragraph(p.kind, read_line(p.tokens.replace(old, new)), p.recipe)
+        Paragraph(p.kind, read_line(tokens_of(p).replace(old, new)), p.recipe)
         for p in before.paragraphs
     )
     draft = Draft(tuple(paragraphs))

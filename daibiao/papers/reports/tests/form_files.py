@@ -4,27 +4,26 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.word_files import filled_file, store_upload
 from daibiao.papers.reports.filling.paper_scope import propose_span, propose_subject, scope_of
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, spans
-from daibiao.papers.reports.uploads.reader import read_template
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form, rows_in
 
 
 def start_form(town: Township, content: bytes, year: int, by: Author = OPERATOR) -> Report:
     """Return the paper on the period and the subject that the form itself names."""
-    upload = read_template(content)
+    upload = parse_file(content)
     period = propose_span(upload.text, spans(town, year, Period.year(year))).period
     scope = scope_of(town, period, propose_subject(upload.text, town, period))
     start = ReportStart(
         township=town,
         year=year,
         period=period,
-        words=upload.text,
-        carried=upload.carried,
+        template=upload.document,
         word_file=store_upload(upload, upload.text),
         only_fills=True,
         book=scope.register_slug,

@@ -3,7 +3,8 @@
 from datetime import date
 from decimal import Decimal
 
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
+from daibiao.papers.reports.drafts.compose import RenewedText, compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.uploads.renewing.names import KnownNames
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
@@ -35,4 +36,4 @@ def sample_context() -> ReportContext:
 
 
 def renew(text: str) -> RenewedText:
-    return compose(text, sample_context())
+    return compose(plain_document(text), sample_context())

@@ -11,6 +11,7 @@ from daibiao.core.people.models import Group, GroupRole, Mandate, Person, Term
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Report
 from daibiao.records.congress.models import Session
@@ -76,6 +77,10 @@ def template(scope: ReportScope, words: str, **more: Any) -> Report:
     """Start a paper as an uploaded template does."""
     own = {"book": scope.register_slug, "row": scope.row, "only_fills": True} | more
     start = ReportStart(
-        township=scope.town, year=scope.year, period=scope.period, words=words, **own
+        township=scope.town,
+        year=scope.year,
+        period=scope.period,
+        template=plain_document(words),
+        **own,
     )
     return start_report(start=start, by=OPERATOR)

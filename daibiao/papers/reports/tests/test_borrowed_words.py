@@ -10,9 +10,10 @@ from daibiao.papers.reports.checking.borrowing.alternatives import alternatives_
 from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
 from daibiao.papers.reports.checking.borrowing.particulars import find_particulars
 from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
-from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, chip
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
@@ -99,7 +100,7 @@ def facts(shared_facts: ReportFacts, db: None) -> ReportFacts:
 
 
 def looked_up(words: str, facts: ReportFacts) -> tuple[Draft, list[BorrowedWords]]:
-    draft = draft_as_written(TITLE + words, NO_STRUCTURE, str)
+    draft = as_written(plain_document(TITLE + words))
     return draft, find_borrowed(draft, facts, sentences_of(draft), "双河镇")
 
 
@@ -200,5 +201,5 @@ def test_a_sentence_can_give_way_to_this_years_on_its_subject(facts: ReportFacts
 def test_no_total_is_filled_in_beside_another_place(
     facts: ReportFacts, words: str, *, is_filled: bool
 ) -> None:
-    composed, _ = renew_for(facts.scope, 2025, TITLE + words)
+    composed, _ = renew_for(facts.scope, 2025, plain_document(TITLE + words))
     assert ("XX" not in composed.text) is is_filled

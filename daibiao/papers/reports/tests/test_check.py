@@ -24,6 +24,7 @@ from daibiao.papers.reports.tests.cited_town import (
 from daibiao.papers.reports.tests.drafting import retype, text_of
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_township, a_training
+from tests.support.token_lines import tokens_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -162,7 +163,7 @@ def test_a_rewrite_is_linked_by_its_words(report: Report) -> None:
     text = "共有20人次群众、十人次代表参加了培训，慰问老人10人次。"
     changes = [ParagraphChange(index=checked(report)[0].paragraph, text=text)]
     apply_changes(report=report, version=report.version, changes=changes, by=OPERATOR)
-    assert draft_of_report(report).paragraphs[changes[0].index].tokens == (
+    assert tokens_of(draft_of_report(report).paragraphs[changes[0].index]) == (
         "共有【20#training.attendances_residents】人次群众、"
         "【十#training.attendances_deputies】人次代表参加了培训，慰问老人10人次。"
     )

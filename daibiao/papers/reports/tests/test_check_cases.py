@@ -14,7 +14,7 @@ from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.checking.period_records import PeriodRecords
-from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
@@ -31,6 +31,7 @@ from daibiao.records.homes.models.receptions import Reception
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import a_home, a_township, a_unit, a_village
+from tests.support.token_lines import read_line, tokens_of
 
 pytestmark = pytest.mark.django_db
 CLERK, MODEL, PROGRAM = LinkAuthor
@@ -366,7 +367,7 @@ def test_a_number_against_what_was_typed_for_the_same_words(
 def test_a_number_that_agrees_with_a_total_becomes_its_chip(book: FactBook, tokens: str) -> None:
     draft = paper(paper(tokens).paragraphs[1].text)
     linked, notes = link_numbers(draft, notes_of(draft), book)
-    assert linked.paragraphs[1].tokens == tokens
+    assert tokens_of(linked.paragraphs[1]) == tokens
     assert notes == notes_of(linked)
     assert link_numbers(linked, notes, book) == (linked, notes)
 

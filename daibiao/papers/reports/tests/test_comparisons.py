@@ -3,8 +3,9 @@
 from dataclasses import replace
 from decimal import Decimal
 
+from daibiao.papers.reports.drafts.compose import RenewedText, compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.values import FigureValue
 
 RECEIVED = "suggestions.received"  # 20 this year
@@ -25,7 +26,7 @@ def written(text: str, last_year: int = 16) -> RenewedText:
         "visits.household_visits@against=deputies.persons": Decimal("2.5"),
     }
     more = {c: FigureValue(code=c, name=c, unit="", value=Decimal(v)) for c, v in values.items()}
-    return compose(text, replace(counted, values={**counted.values, **more}))
+    return compose(plain_document(text), replace(counted, values={**counted.values, **more}))
 
 
 def test_comparisons_are_computed_from_both_years() -> None:

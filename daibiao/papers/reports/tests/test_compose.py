@@ -5,8 +5,9 @@ from decimal import Decimal
 
 import pytest
 
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.values import FigureValue, format_number
 
@@ -25,7 +26,7 @@ def test_empty_register_does_not_fill_in_zero() -> None:
     context = sample_context()
     days = replace(context.values["reception.days"], unfilled="接待日在这段时间还没有登记")
     context = replace(context, values={**context.values, days.code: days})
-    report = compose("开展接待日25次。", context)
+    report = compose(plain_document("开展接待日25次。"), context)
     assert report.text == f"开展接待日25次{UNCHECKED}。"
     assert "还没有登记" in report.open[0].why
 
@@ -132,7 +133,9 @@ def test_what_was_answered_on_the_spot_is_not_given_as_solved(
         code: FigureValue(code=code, name=code, unit="条", value=value)
         for code, value in (("opinions.received", 30), ("opinions.on_spot", 7))
     }
-    report = compose(f"收集群众意见XX条，其中{words}。", replace(context, values=values))
+    report = compose(
+        plain_document(f"收集群众意见XX条，其中{words}。"), replace(context, values=values)
+    )
     assert ("7条" in report.text) is is_filled
     assert is_filled or "台账记的是" in report.open[0].why
 
@@ -142,5 +145,7 @@ def test_the_people_of_households_are_not_filled_with_deputies() -> None:
         code: FigureValue(code=code, name=code, unit=unit, value=value)
         for code, unit, value in (("households.linked", "户", 4), ("households.deputies", "名", 2))
     }
-    report = compose("代表共联系群众XX户XX人。", replace(sample_context(), values=values))
+    report = compose(
+        plain_document("代表共联系群众XX户XX人。"), replace(sample_context(), values=values)
+    )
     assert report.text == "代表共联系群众XX户XX人。"

@@ -10,13 +10,14 @@ from daibiao.papers.reports.drafts.draft import (
     CutsAChip,
     Draft,
     Paragraph,
+    Piece,
     chip,
     merge_text,
-    read_line,
 )
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
-from daibiao.papers.reports.drafts.typed_text import NoDraft, from_lines, from_page
+from daibiao.papers.reports.drafts.typed_text import NoDraft, as_lines, from_lines, from_page
 from tests.support.editor_json import sent_draft, sent_lines
+from tests.support.token_lines import read_line
 
 TRAINING = Chip("training.sessions", "14")
 WORDS = st.text(
@@ -44,13 +45,6 @@ def chips(draft: Draft) -> list[Chip]:
     return [placed.chip for placed in draft.chips]
 
 
-@given(PIECES)
-def test_line_round_trips_through_tokens(pieces: tuple[str | Chip, ...]) -> None:
-    clean = read_line(Paragraph("body", pieces).tokens)
-    assert clean == read_line(Paragraph("body", clean).tokens)
-    assert [p for p in clean if isinstance(p, Chip)] == [p for p in pieces if isinstance(p, Chip)]
-
-
 @given(DRAFTS)
 def test_draft_round_trips_through_storage(draft: Draft) -> None:
     assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
@@ -63,7 +57,7 @@ def test_draft_round_trips_through_the_editor(draft: Draft) -> None:
     again = from_page(sent_draft(once)).draft
     assert again == once
     assert chips(once) == chips(draft)
-    assert from_lines("\r\n".join(p.tokens for p in once.paragraphs), once) == once
+    assert from_lines(as_lines(once).replace("\n", "\r\n"), once) == once
 
 
 @given(DRAFTS, st.data())
@@ -108,14 +102,36 @@ def test_a_paragraph_that_becomes_empty_goes() -> None:
 @pytest.mark.parametrize(
     "words", ["甲【一】#村、乙 村", "1#2#换热站", "A\\B\\", "【7#homes.built】"]
 )
-def test_the_markup_escapes_its_signs_in_a_chip(words: str) -> None:
+def test_a_chip_keeps_any_signs_through_the_text_box(words: str) -> None:
     named = chip("homes.names", words)
     assert named.text == words
-    assert read_line(f"到{named.token}看") == ("到", named, "看")
+    known = Draft((Paragraph("body", ("到", named, "看")),))
+    assert from_lines(f"又{as_lines(known)}", known).paragraphs[0].pieces == ("又到", named, "看")
 
 
-def test_brackets_without_a_figure_code_are_plain_text() -> None:
-    assert read_line("15场【待核】，见【注#1】") == ("15场【待核】，见【注#1】",)
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("全年培训14场。/（图片）/合计||3", "全年培训N场。/P/合计|J|3"),
+        ("（图片）/合计||3/培训14场。", "P/合计|J|3/培训N场。"),
+        ("培训15场。/合计||3", "培训15场。/合计|J|3"),
+        ("培训141场。/（图片）", "培训141场。/P"),
+    ],
+)
+def test_the_text_box_keeps_what_was_not_typed_over(typed: str, expected: str) -> None:
+    signs = {"N": "【14#a.b】", "P": "【图片#0123456789abcdef/80】", "J": "【并左#】", "|": "\t"}
+
+    def lines(sketch: str) -> list[tuple[Piece, ...]]:
+        return [read_line(line.translate(str.maketrans(signs))) for line in sketch.split("/")]
+
+    known = Draft(tuple(Paragraph("body", pieces) for pieces in lines("培训N场。/P/合计|J|3")))
+    saved = from_lines(typed.replace("/", "\n").replace("|", "\t"), known)
+    assert [paragraph.pieces for paragraph in saved.paragraphs] == lines(expected)
+
+
+def test_the_text_box_makes_no_chip_of_any_words() -> None:
+    typed = "培训【14#training.sessions】场【注#】"
+    assert from_lines(typed, Draft(())).paragraphs[0].pieces == (typed,)
 
 
 def test_html_from_the_editor_is_treated_as_text() -> None:

@@ -13,6 +13,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.actions import save_text, take_back
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.editing.from_records.first_draft import NoSuchRecord
 from daibiao.papers.reports.editing.from_records.gaps import missing_towns
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
@@ -117,7 +118,7 @@ def test_session_day_and_speaker_come_from_the_records(town: Township) -> None:
         report
     )
     old = "青山镇2024年人大工作报告\n——在镇第十九届人民代表大会第七次会议上\n各位代表：\n请予审议。"
-    assert "第九次会议上\n" in text_of(drafted(town, "", words=old))
+    assert "第九次会议上\n" in text_of(drafted(town, "", template=plain_document(old)))
     a_session(town, date(2026, 1, 20))
     ElectionResult.objects.create(session=held, name="高岚", post="人大主席")
     assert (
@@ -298,7 +299,7 @@ def offers(report: Report) -> list[tuple[str, ...]]:
 
 
 def test_last_years_paragraphs_are_replaced_in_one_press_and_back(town: Township) -> None:
-    report = drafted(town, "", words=LAST_YEARS_SPEECH)
+    report = drafted(town, "", template=plain_document(LAST_YEARS_SPEECH))
     before = text_of(report)
     assert offers(report) == [
         ("reports_heard", "inspections"),
@@ -318,21 +319,21 @@ def test_last_years_paragraphs_are_replaced_in_one_press_and_back(town: Township
 
 def test_last_years_shortcomings_are_marked_but_resolutions_are_not(town: Township) -> None:
     words = "青山镇2024年总结\n一、存在不足\n一是活动偏少。二是记录雷同。\n明年将缩小差距。"
-    report = drafted(town, "", words=words)
+    report = drafted(town, "", template=plain_document(words))
     assert offers(report) == [("shortcomings",)]
     assert steer(report, "cut").endswith("不足\n明年将缩小差距。")
 
 
 def test_user_can_choose_another_subject(town: Township) -> None:
     a_training(town)
-    report = drafted(town, "", words=LAST_YEARS_SPEECH)
+    report = drafted(town, "", template=plain_document(LAST_YEARS_SPEECH))
     steer(report, "subjects", "小流域", "trainings")
     assert "重要职责。举办各类学习培训1场次" in steer(report, "replace", "小流域")
     assert "南沟灌渠" in text_of(report)
 
 
 def test_a_mark_stays_until_its_own_words_change(town: Township) -> None:
-    report = drafted(town, "", words=LAST_YEARS_SPEECH)
+    report = drafted(town, "", template=plain_document(LAST_YEARS_SPEECH))
     marks = text_of(report).count(MARK)
     retype(report, "重要职责", "职责")
     assert text_of(report).count(MARK) == marks
@@ -342,7 +343,7 @@ def test_a_mark_stays_until_its_own_words_change(town: Township) -> None:
 
 def test_retained_name_is_checked_against_the_records(town: Township) -> None:
     record(row=Appraisal(township=town, unit="水利站", held_on=date(2025, 10, 9)), by=OPERATOR)
-    report = drafted(town, "", words=LAST_YEARS_SPEECH)
+    report = drafted(town, "", template=plain_document(LAST_YEARS_SPEECH))
     steer(report, "keep", "城建站")
     findings = [r.finding for r in review_of(report).remarks if r.finding.code == "R003"]
     assert [(finding.quote, finding.level) for finding in findings] == [("镇城建站", "error")]
@@ -383,7 +384,7 @@ def test_a_paper_whose_event_is_void_is_not_emptied(town: Township) -> None:
 def test_subject_that_is_up_to_date_elsewhere_is_not_repeated(town: Township) -> None:
     a_training(town)
     words = "青山镇2024年总结\n5月12日，视察了培训基地。群众拍手称快。\n全年举办培训2场次。"
-    report = drafted(town, "", words=words)
+    report = drafted(town, "", template=plain_document(words))
     assert offers(report) == [("inspections",)]
     assert "称快" not in steer(report, "replace")
 

@@ -1,5 +1,6 @@
 """Each value of a table comes back in the cell where the page shows it, in Word and in Excel."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import docx
@@ -8,12 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.list_rows import join_cells, split_cells
+from daibiao.papers.reports.drafts.parsing import parse_file
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 from tests.support.county_forms import ENDINGS, build_form
 
@@ -50,8 +51,8 @@ def form_of(grid: Grid, ending: str) -> bytes:
 
 
 def draft_in(file: bytes) -> Draft:
-    upload = read_template(file)
-    return draft_as_written(upload.text, upload.carried, str)
+    upload = parse_file(file)
+    return as_written(upload.document)
 
 
 def typed_into(draft: Draft, grid: Grid, filled: Grid) -> Draft:
@@ -60,7 +61,9 @@ def typed_into(draft: Draft, grid: Grid, filled: Grid) -> Draft:
         cells += [()] * (len(values) - len(cells))
         for column, (old, new) in enumerate(zip(empty, values, strict=True)):
             cells[column] = cells[column] if old == new else (new,)
-        draft = draft.spliced(number, number + 1, [join_cells(cells)])
+        draft = draft.spliced(
+            number, number + 1, [join_cells(cells, draft.paragraphs[number].origin)]
+        )
     return draft
 
 
@@ -122,7 +125,8 @@ def test_an_added_row_and_an_added_note_go_into_the_file(ending: str) -> None:
 @in_both_formats
 def test_a_value_in_a_covered_cell_is_refused(ending: str) -> None:
     form = build_form("统计表\n项目|上半年|下半年\n视察|2|<", ending)
-    draft = draft_in(form).spliced(2, 3, [Paragraph("row", ("视察\t2\t3",))])
+    draft = draft_in(form)
+    draft = draft.spliced(2, 3, [replace(draft.paragraphs[2], pieces=("视察\t2\t3",))])
     with pytest.raises(CannotCarry):
         fill_own_file(form, draft)
 

@@ -7,8 +7,8 @@ import pytest
 from daibiao.core.places.models import Township, Village
 from daibiao.core.registers.columns import Kind as Holds
 from daibiao.papers.reports.actions import TargetGone, VersionedSpan, bind_place, save_text
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
-from daibiao.papers.reports.drafts.typed_text import NoDraft, from_lines
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -18,6 +18,7 @@ from daibiao.papers.reports.tests.drafting import signed
 from daibiao.records.households.models import Visit
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_report, a_township, a_village
+from tests.support.token_lines import from_token_lines, read_line, tokens_of
 
 HEARD = "opinions.received"
 PART = f"{HEARD}@village=柳湾村"
@@ -80,10 +81,10 @@ def test_filtered_chip_is_frozen_with_its_rows(report: Report, town: Township) -
 @pytest.mark.slow
 def test_filtered_chip_survives_the_editor_and_cannot_be_forged(report: Report) -> None:
     known = draft_of_report(report)
-    lines = "\n".join(p.tokens for p in known.paragraphs)
+    lines = "\n".join(tokens_of(p) for p in known.paragraphs)
     assert f"【1#{PART}】条" in lines
     typed = lines.replace(PART, f"{HEARD}@village=上堡村@topic=roads").replace("【1#", "【99#")
-    save_text(report=report, version=2, draft=from_lines(typed, known), by=OPERATOR)
+    save_text(report=report, version=2, draft=from_token_lines(typed, known), by=OPERATOR)
     assert "意见建议1条" in text(report)
 
 

@@ -4,17 +4,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import RenewalOptions, compose, is_of_earlier_year
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.own_file import fill_own_file
 from daibiao.papers.reports.reader.tables.column_sums import column_sums
 from daibiao.papers.reports.reader.tables.form_cells import form_cells, kind_of
 from daibiao.papers.reports.tests.values import wanted
-from daibiao.papers.reports.uploads.reader import read_template
-from daibiao.papers.reports.uploads.renewing.compose import (
-    RenewalOptions,
-    compose,
-    is_of_earlier_year,
-)
 from daibiao.text.documents.errors import UnreadableDocument
 from daibiao.text.documents.file_changes import Replacement
 from daibiao.text.documents.reader import MAX_TEXT_CHARS, read
@@ -47,9 +42,9 @@ def paragraphs(lines: list[str]) -> bytes:
 
 
 def filled(file: bytes) -> bytes:
-    upload = read_template(file)
-    composed = compose(upload.text, wanted("shimochuan"), job=ONLY_BLANKS)
-    return fill_own_file(file, draft_of(composed, upload.carried))
+    upload = parse_file(file)
+    composed = compose(upload.document, wanted("shimochuan"), job=ONLY_BLANKS)
+    return fill_own_file(file, composed.draft)
 
 
 @pytest.mark.parametrize(
@@ -150,7 +145,7 @@ def _tables(draw: st.DrawFn) -> bytes:
 @pytest.mark.slow
 @given(_tables())
 def test_any_table_is_read_and_keeps_its_cells_and_words(file: bytes) -> None:
-    text = read_template(file).text
+    text = parse_file(file).text
     for cell in (one for section in form_cells(text) for one in section):
         assert text[cell.start : cell.end] == cell.text
     result = filled(file)
@@ -161,7 +156,7 @@ def test_any_table_is_read_and_keeps_its_cells_and_words(file: bytes) -> None:
 
 def test_a_file_beyond_the_limit_is_refused_with_it() -> None:
     with pytest.raises(UnreadableDocument, match=f"最多{MAX_TEXT_CHARS}个"):
-        read_template(paragraphs(["空" * MAX_TEXT_CHARS]))
+        parse_file(paragraphs(["空" * MAX_TEXT_CHARS]))
 
 
 def test_a_text_form_field_is_a_blank() -> None:
@@ -171,13 +166,13 @@ def test_a_text_form_field_is_a_blank() -> None:
     begin = mark("begin", "<w:ffData><w:textInput/></w:ffData>")
     field = begin + mark("separate") + run("\u2002" * 5) + mark("end")
     file = package(f"<w:p>{run('全镇共有人大代表')}{field}{run('名。')}</w:p>")
-    assert read_template(file).text.startswith("全镇共有人大代表_____名。")
+    assert parse_file(file).text.startswith("全镇共有人大代表_____名。")
 
 
 def test_an_empty_row_that_an_older_draft_lacks_stays_in_the_file() -> None:
     rows = (f"<w:tr>{f'<w:tc><w:p>{run(words)}</w:p></w:tc>' * 2}</w:tr>" for words in ("次数", ""))
     file = package(f"<w:tbl>{''.join(rows)}</w:tbl>")
-    start = read_template(file).text.index("__")
+    start = parse_file(file).text.index("__")
     result = replace_words(file, [Replacement(start, start + 5, "", drops_line=True)])
     assert canonical(result) == canonical(file)
 

@@ -12,6 +12,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.drafts.review import open_places
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.export.templates import save_county_template
@@ -41,7 +42,6 @@ from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, spans
 from daibiao.papers.reports.tests.form_files import filled_lines, lines_of, start_form
 from daibiao.papers.reports.tests.small_town import YEAR, town
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, a_township, a_village, an_account
 from tests.support.county_forms import ENDINGS, build_form, spare_rows
@@ -291,7 +291,7 @@ def test_a_list_beyond_the_limit_is_refused_by_name(
 def test_the_county_sends_its_links_with_the_form(town: Township, ending: str) -> None:
     sketch = f"{ROSTER}\n其他情况\n项目|数量|备注|说明|附注\n甲项||||无"
     assert town.county
-    past = read_template(build_form(sketch, ending))
+    past = parse_file(build_form(sketch, ending))
     template = save_county_template(county=town.county, name="名册", past=past, by=OPERATOR)
     form = CountyTemplate(template, town, 2025, OPERATOR)
     form.store({"0-3": "column:person__village"}, {form.cells[0].key: "suggestions.received"})

@@ -9,7 +9,6 @@ from daibiao.core.registers.author import NotAllowed
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import quarter
 from daibiao.papers.reports.queries import draft_of_report, review_of
@@ -18,6 +17,7 @@ from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_report, a_township, a_training, some_opinions
 from tests.support.renewal import renew_text
+from tests.support.token_lines import from_token_lines, tokens_of
 
 pytestmark = pytest.mark.slow
 
@@ -40,7 +40,7 @@ def town(db: None) -> Township:
 
 def written(town: Township, *lines: str, period: Period = LAST) -> Report:
     report = start_report(start=ReportStart(township=town, year=2025, period=period), by=OPERATOR)
-    draft = from_lines("\n".join(lines), draft_of_report(report))
+    draft = from_token_lines("\n".join(lines), draft_of_report(report))
     return save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
 
 
@@ -52,7 +52,7 @@ def again(earlier: Report, period: Period = THIS) -> Report:
 
 
 def lines_of(report: Report) -> list[str]:
-    return [paragraph.tokens for paragraph in draft_of_report(report).paragraphs]
+    return [tokens_of(paragraph) for paragraph in draft_of_report(report).paragraphs]
 
 
 @pytest.mark.parametrize(

@@ -3,14 +3,15 @@
 from dataclasses import replace
 from datetime import date
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import RenewedText, compose
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.fixes import apply_fix, remove_marks
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.review import review
+from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import renew
 from daibiao.papers.reports.tests.review_context import context_with_trainings
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.last_years import KIND, MARK
 from daibiao.papers.reports.uploads.renewing.source_town import NOT_OURS
 from daibiao.text.prose.lexicon.vocabulary import Named
@@ -59,26 +60,32 @@ def matters(report: RenewedText) -> list[str]:
 
 
 def test_each_sentence_that_only_last_year_had_is_marked() -> None:
-    report = compose(TITLE + ONLY_LAST_YEAR, context_with_trainings())
+    report = compose(plain_document(TITLE + ONLY_LAST_YEAR), context_with_trainings())
     assert matters(report) == ONLY_LAST_YEAR.splitlines()
     assert report.text.count(MARK) == len(ONLY_LAST_YEAR.splitlines())
-    assert any(run.is_open and MARK in run.text for b in report.paper.blocks for run in b.runs)
+    assert any(
+        run.is_open and MARK in run.text for b in paper_of(report.draft).blocks for run in b.runs
+    )
 
 
 def test_one_off_plan_for_the_coming_year_is_marked() -> None:
     """A change of term that this year has had is not planned for the next one."""
     plans = "一、下一步打算\n2025年完成换届选举。\n"
     in_2026 = replace(context_with_trainings(), year=2026, cut_off=date(2026, 12, 20))
-    report = compose(f"青山镇2025年人大工作总结\n{plans.replace('2025', '2026')}", in_2026)
+    report = compose(
+        plain_document(f"青山镇2025年人大工作总结\n{plans.replace('2025', '2026')}"), in_2026
+    )
     assert matters(report) == ["2026年完成换届选举。"]
 
 
 def test_standing_sentences_are_not_marked() -> None:
-    assert matters(compose(TITLE + EVERY_YEAR, context_with_trainings())) == []
+    assert matters(compose(plain_document(TITLE + EVERY_YEAR), context_with_trainings())) == []
 
 
 def test_sentence_with_a_recounted_number_is_not_marked() -> None:
-    report = compose(f"{TITLE}代表周明远参加培训，全年组织培训12场次。", context_with_trainings())
+    report = compose(
+        plain_document(f"{TITLE}代表周明远参加培训，全年组织培训12场次。"), context_with_trainings()
+    )
     assert matters(report) == []
 
 
@@ -86,20 +93,28 @@ def test_village_name_stays_only_where_its_number_was_recounted() -> None:
     names = {"柳湾村": (Named("village", "柳湾村"),), "上堡村": (Named("village", "上堡村"),)}
     sentences = "为柳湾村装了路灯。\n全年收集意见9条，解决了上堡村吃水难的问题。\n代表们进村走访。"
     report = compose(
-        TITLE + sentences, replace(context_with_trainings(), town=TownSetting(names=names))
+        plain_document(TITLE + sentences),
+        replace(context_with_trainings(), town=TownSetting(names=names)),
     )
     assert matters(report) == sentences.splitlines()[:2]
 
 
 def test_a_report_of_the_same_year_has_no_last_year() -> None:
     assert (
-        matters(compose("青山镇2025年人大工作总结\n" + ONLY_LAST_YEAR, context_with_trainings()))
+        matters(
+            compose(
+                plain_document("青山镇2025年人大工作总结\n" + ONLY_LAST_YEAR),
+                context_with_trainings(),
+            )
+        )
         == []
     )
 
 
 def test_neighbours_report_is_renamed_to_our_town() -> None:
-    report = compose("红川镇2024年人大工作总结\n红川镇党委高度重视。", context_with_trainings())
+    report = compose(
+        plain_document("红川镇2024年人大工作总结\n红川镇党委高度重视。"), context_with_trainings()
+    )
     assert report.text == "青山镇2025年人大工作总结\n青山镇党委高度重视。"
 
 
@@ -109,16 +124,18 @@ def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None
         "红川镇人民代表大会主席团\n2025年1月8日\n"
     )
     ours = {"代表苏文海": (Named("person", "苏文海"),)}
-    report = compose(past, replace(context_with_trainings(), town=TownSetting(names=ours)))
+    report = compose(
+        plain_document(past), replace(context_with_trainings(), town=TownSetting(names=ours))
+    )
     assert [place.text for place in report.open] == ["陈国栋", "2026年1月8日"]
-    kinds = [(p.kind, p.text) for p in draft_of(report).paragraphs]
+    kinds = [(p.kind, p.text) for p in report.draft.paragraphs]
     assert kinds[1] == ("subtitle", "青山镇人大主席　陈国栋【待核】")
     assert kinds[-2:] == [
         ("issuer", "青山镇人民代表大会主席团"),
         ("issued_on", "2026年1月8日【待核】"),
     ]
     known = compose(
-        past.replace("陈国栋", "苏文海"),
+        plain_document(past.replace("陈国栋", "苏文海")),
         replace(context_with_trainings(), town=TownSetting(names=ours)),
     )
     assert [place.text for place in known.open] == ["2026年1月8日"]
@@ -126,7 +143,7 @@ def test_neighbour_is_detected_by_signature_and_speaker_is_asked_about() -> None
 
 def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     past = f"{TITLE}认真学习。4月12日，视察农田，组织培训XX场次。坚持不懈。"
-    draft = draft_of(compose(past, context_with_trainings()))
+    draft = compose(plain_document(past), context_with_trainings()).draft
     (remark,) = [
         r for r in review(draft, context_with_trainings()).remarks if r.finding.kind == KIND
     ]
@@ -140,10 +157,12 @@ def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
 
 
 def test_open_blank_is_reported_once() -> None:
-    report = compose(f"{TITLE}投入资金XX万元，由XXX同志任组长。", context_with_trainings())
+    report = compose(
+        plain_document(f"{TITLE}投入资金XX万元，由XXX同志任组长。"), context_with_trainings()
+    )
     assert [place.text for place in report.open] == ["XX万元", "XXX"]
     assert [f for f in report.findings if f.kind == "leftover_placeholder"] == []
-    looked_at = review(draft_of(report), context_with_trainings())
+    looked_at = review(report.draft, context_with_trainings())
     assert len(looked_at.open) == len(report.open)
     assert [r for r in looked_at.remarks if r.finding.kind == "leftover_placeholder"] == []
 
@@ -157,37 +176,42 @@ def test_hand_typed_number_is_listed_without_a_finding() -> None:
 
 def test_a_rough_share_and_a_caption_are_asked_about() -> None:
     sentences = "女代表占三成，接近全县的二十分之一，到会超过法定的三分之二。\n图1 代表接待选民"
-    new = compose(TITLE + sentences, context_with_trainings()).text
+    new = compose(plain_document(TITLE + sentences), context_with_trainings()).text
     assert "占三成【待核】，接近全县的二十分之一【待核】" in new
     assert new.replace(MARK, "").endswith("法定的三分之二。\n图1【待核】 代表接待选民")
 
 
 def test_continuation_is_marked_and_each_sentence_is_reported_once() -> None:
     passage = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
-    report = compose(TITLE + passage, context_with_trainings())
+    report = compose(plain_document(TITLE + passage), context_with_trainings())
     assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
-    remarks = review(draft_of(report), context_with_trainings()).remarks
+    remarks = review(report.draft, context_with_trainings()).remarks
     assert [remark.finding.kind for remark in remarks] == [KIND] * 2
 
 
 def test_a_case_is_marked_and_a_shortcoming_of_any_year_is_not() -> None:
     case = "垃圾清运不及时，群众反映比较强烈，已经督促整改。"
     always = "对群众反映的问题，跟踪督促还不够有力。"
-    report = compose(f"{TITLE}{case}\n三、存在的问题\n{always}\n", context_with_trainings())
+    report = compose(
+        plain_document(f"{TITLE}{case}\n三、存在的问题\n{always}\n"), context_with_trainings()
+    )
     assert [MARK in line for line in report.text.splitlines()] == [False, True, False, False]
 
 
 def test_a_remark_in_a_table_is_marked_unless_it_says_how_the_row_is_counted() -> None:
     rows = "项目\t数量\t备注\n代表建议\t40件\t较往年明显增加\n主席团会议\t5次\t不含临时会议\n"
-    lines = compose(f"{TITLE}一、情况\n{rows}", context_with_trainings()).text.splitlines()
+    lines = compose(
+        plain_document(f"{TITLE}一、情况\n{rows}"), context_with_trainings()
+    ).text.splitlines()
     assert [MARK in line for line in lines[-2:]] == [True, False]
 
 
 def test_a_third_town_below_the_title_is_asked_about() -> None:
     report = compose(
-        f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团", context_with_trainings()
+        plain_document(f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团"),
+        context_with_trainings(),
     )
-    (place,) = review(draft_of(report), context_with_trainings()).open
+    (place,) = review(report.draft, context_with_trainings()).open
     assert (place.text, place.why) == ("白沙镇", NOT_OURS)
 
 
@@ -197,7 +221,7 @@ def test_a_speaker_without_an_office_is_asked_about_too() -> None:
         context_with_trainings(),
         town=TownSetting(names={"代表苏文海": (Named("person", "苏文海"),)}),
     )
-    place, _ = review(draft_of(compose(past, asked)), asked).open
+    place, _ = review(compose(plain_document(past), asked).draft, asked).open
     assert (place.text, place.why) == ("才让东智", "请写明由谁报告")
 
 

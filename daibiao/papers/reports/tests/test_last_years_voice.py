@@ -7,8 +7,9 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import take_back, take_in_statements
-from daibiao.papers.reports.drafts.draft import read_line
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.editing.from_records.gaps import unreported_events
 from daibiao.papers.reports.editing.from_records.past_texts import answers_in_past_reports
 from daibiao.papers.reports.editing.from_records.text_suggestions import last_years_words
@@ -32,6 +33,7 @@ from daibiao.papers.reports.writing.outlines.sections import place_for
 from daibiao.papers.reports.writing.outlines.standing import goal_in, practice_in, standing_part
 from daibiao.records.events.models import Event
 from tests.support.builders import OPERATOR, a_township, a_training
+from tests.support.token_lines import read_line
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TITLE = "青山镇2024年人大工作报告\n一、增强监督实效\n"
@@ -98,7 +100,7 @@ def test_a_goal_and_a_practice_are_told_from_common_names() -> None:
     ids=["stops", "semicolons"],
 )
 def test_each_item_gets_this_years_event_on_its_subject(town: Township, items: str) -> None:
-    report = drafted(town, "", words=TITLE + items)
+    report = drafted(town, "", template=plain_document(TITLE + items))
     before, text = text_of(report), steer(report, "replace")
     assert "苹果产业" in between(text, "一是紧盯产业发展。", "二是")
     assert between(text, "三是紧盯法律实施。", "提出").startswith("7月")
@@ -114,7 +116,7 @@ def test_each_item_gets_this_years_event_on_its_subject(town: Township, items: s
 
 
 def test_items_follow_the_records_and_other_cases_stay_in_their_item(town: Township) -> None:
-    report = drafted(town, "", words=TITLE + ITEMS)
+    report = drafted(town, "", template=plain_document(TITLE + ITEMS))
     steer(report, "replace")
     steer(report, "cut")
     text = steer(report, "case", "紧盯产业")
@@ -125,7 +127,7 @@ def test_items_follow_the_records_and_other_cases_stay_in_their_item(town: Towns
 
 
 def test_an_item_goes_when_its_records_do(town: Township) -> None:
-    report = drafted(town, "", words=TITLE + ITEMS)
+    report = drafted(town, "", template=plain_document(TITLE + ITEMS))
     steer(report, "replace")
     Event.objects.filter(title__regex="苹果|冷库").update(standing="void")
     text = refreshed(report)
@@ -134,7 +136,7 @@ def test_an_item_goes_when_its_records_do(town: Township) -> None:
 
 
 def test_items_are_written_in_their_places_again_a_year_later(town: Township) -> None:
-    old = drafted(town, "", words=TITLE + ITEMS)
+    old = drafted(town, "", template=plain_document(TITLE + ITEMS))
     steer(old, "replace")
     steer(old, "cut")
     an_inspection(town, "视察药材种植", date(2026, 4, 1))
@@ -146,14 +148,16 @@ def test_items_are_written_in_their_places_again_a_year_later(town: Township) ->
 
 def test_paragraphs_below_a_removed_item_move_up(town: Township) -> None:
     report = drafted(
-        town, "", words=TITLE + ITEMS.replace("。二", "。\n二").replace("。三", "。\n三")
+        town,
+        "",
+        template=plain_document(TITLE + ITEMS.replace("。二", "。\n二").replace("。三", "。\n三")),
     )
     assert "\n二是紧盯法律实施。" in steer(report, "cut", "防汛")
 
 
 def test_the_heading_chooses_before_the_words(town: Township) -> None:
     a_training(town)
-    report = drafted(town, "", words=TITLE + "5月12日，到南沟村查看了培训基地。")
+    report = drafted(town, "", template=plain_document(TITLE + "5月12日，到南沟村查看了培训基地。"))
     assert [card.subjects for card in cards(report)] == [("reports_heard", "inspections")]
 
 
@@ -163,7 +167,7 @@ def test_the_opening_and_the_bridge_to_the_tasks_stay_to_be_read(town: Township)
         f"青山镇2024年人大工作报告\n{opening}，扎实开展党纪学习教育。\n一、存在的问题\n"
         "监督还不够有力。下一步，我们将加大力度，巩固党纪学习教育成果，抓好以下工作。"
     )
-    report = drafted(town, "", words=words)
+    report = drafted(town, "", template=plain_document(words))
     text = steer(report, "replace")
     assert f"\n{opening}。" in text
     assert "思想为指导" not in text
@@ -173,19 +177,21 @@ def test_the_opening_and_the_bridge_to_the_tasks_stay_to_be_read(town: Township)
 
 
 def test_she_is_asked_whether_a_practice_continued(town: Township) -> None:
-    report = drafted(town, "", words=TITLE + PRACTICE)
+    report = drafted(town, "", template=plain_document(TITLE + PRACTICE))
     assert steer(report, "replace").endswith(f"创新开展“板凳议事会”{MARK}。")
     assert [card.practice for card in cards(report)] == ["板凳议事会"]
     assert "板凳" not in steer(report, "cut")
     state_facts(
         scope=ReportScope.of_report(report), values={"year.practice": "板凳议事会"}, by=OPERATOR
     )
-    report = drafted(town, "", words=TITLE + PRACTICE)
+    report = drafted(town, "", template=plain_document(TITLE + PRACTICE))
     assert steer(report, "replace").endswith("创新开展“板凳议事会”。")
 
 
 def test_confirming_the_reports_own_goal_adds_no_stock_paragraphs(town: Township) -> None:
-    report = drafted(town, "", words=f"{TITLE}紧扣“和美青山”目标履职。{PRACTICE}")
+    report = drafted(
+        town, "", template=plain_document(f"{TITLE}紧扣“和美青山”目标履职。{PRACTICE}")
+    )
     before, answers = text_of(report), answers_in_past_reports(ReportScope.of_report(report))
     assert answers == {"year.goal": "和美青山", "year.practice": "板凳议事会"}
     codes = state_facts(scope=ReportScope.of_report(report), values=answers, by=OPERATOR)
@@ -195,7 +201,7 @@ def test_confirming_the_reports_own_goal_adds_no_stock_paragraphs(town: Township
 
 def test_a_case_with_an_unconfirmed_story_waits_for_its_own_press(town: Township) -> None:
     a_suggestion(town, "关于修建蔬菜大棚的建议", content="冬天没有菜可卖。")
-    report = drafted(town, "", words=TITLE + ITEMS)
+    report = drafted(town, "", template=plain_document(TITLE + ITEMS))
     assert "冬天没有菜可卖" in steer(report, "replace")
     steer(report, "cut")
     refreshed(report)
@@ -203,7 +209,7 @@ def test_a_case_with_an_unconfirmed_story_waits_for_its_own_press(town: Township
 
 
 def test_a_major_event_without_a_place_is_named_until_it_is_written(town: Township) -> None:
-    report = drafted(town, "", words=TITLE + ITEMS)
+    report = drafted(town, "", template=plain_document(TITLE + ITEMS))
     assert unreported_events(draft_of_report(report), (), facts_of(town)) == {}
     stated = {"livelihood.chosen": "3", "livelihood.completed": "2"}
     state_facts(scope=ReportScope.of_report(report), values=stated, by=OPERATOR)
@@ -213,9 +219,16 @@ def test_a_major_event_without_a_place_is_named_until_it_is_written(town: Townsh
 
 
 def test_own_sentences_of_uploads_are_offered_years_later(town: Township) -> None:
-    drafted(town, "", 2023, words="青山镇2023年总结\n视察不打招呼，直奔现场。培训讲求实效。")
+    drafted(
+        town,
+        "",
+        2023,
+        template=plain_document("青山镇2023年总结\n视察不打招呼，直奔现场。培训讲求实效。"),
+    )
     text = "坚持视察前先学法，5月视察了南沟村。\n视察了小流域治理。"
-    Template.objects.create(township=town, name="旧报告", text=text)
+    Template.objects.create(
+        township=town, name="旧报告", document=dump_document(plain_document(text))
+    )
     report = drafted(town, "summary")
     draft = draft_of_report(report)
     paragraph = draft.paragraphs[index_of(report, "敬老院")]

@@ -1,5 +1,7 @@
 """A form's list from its text to its rows and choices, as tables of cases on one small town."""
 
+from collections.abc import Sequence
+
 import pytest
 from django.utils import timezone
 
@@ -7,9 +9,10 @@ from daibiao.core.people.models import Person, Role
 from daibiao.core.people.queries import author_of
 from daibiao.core.places.models import Township
 from daibiao.core.registers.author import NotAllowed
-from daibiao.papers.reports.drafts.conversion import draft_as_written
-from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.draft import Draft, DraftInset
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, code_of_row, join_cells, split_cells
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.choices import (
@@ -45,13 +48,11 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM
 from daibiao.papers.reports.tests.small_town import YEAR, of_deputy, recorded_town, town
-from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from tests.support.builders import OPERATOR, an_account
 from tests.support.editor_json import tree_of
 
 __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
-PLAIN = SourceStructure()
 NAME, SEX, VILLAGE = (f"column:person__{name}" for name in ("name", "sex", "village"))
 RECEIVED = "figure:suggestions.received"
 ROSTER = "代表名册/序号|姓名|性别|家住|备注/_|_|_|_|/_|_|_|_|"
@@ -72,10 +73,12 @@ def rows_of(draft: Draft, first: int = 2) -> str:
 class Form:
     """A sketch that is read and filled as a form's file is. It has _ for a blank."""
 
-    def __init__(self, scope: ReportScope, sketch: str, structure: SourceStructure = PLAIN) -> None:
-        read = read_lists(text_of(sketch), structure, scope, OPERATOR)
+    def __init__(
+        self, scope: ReportScope, sketch: str, insets: Sequence[tuple[int, DraftInset]] = ()
+    ) -> None:
+        read = read_lists(plain_document(text_of(sketch), insets=insets), scope, OPERATOR)
         self.scope, self.lists = scope, [one.settings for one in read.found]
-        self.draft = with_own_rows(draft_as_written(read.text, read.structure, str), read.found)
+        self.draft = with_own_rows(as_written(read.document), read.found)
         self.write()
 
     def write(self, **changes: object) -> str:
@@ -118,7 +121,9 @@ def scope(town: Township) -> ReportScope:
 
 
 def found_in(scope: ReportScope, sketch: str) -> list[ListSettings]:
-    return [one.settings for one in read_lists(text_of(sketch), PLAIN, scope, OPERATOR).found]
+    return [
+        one.settings for one in read_lists(plain_document(text_of(sketch)), scope, OPERATOR).found
+    ]
 
 
 @pytest.mark.parametrize(
@@ -184,11 +189,11 @@ def test_the_title_chooses_the_rows(
 def test_the_rest_of_a_form_keeps_its_offsets_and_pictures(scope: ReportScope) -> None:
     text = text_of(f"{TYPED}/填表人：_")
     first, last = text.index("郑兰"), text.index("\n填表人")
-    held = tuple(SourceInset(at, "picture") for at in (first - 1, first, last, last + 1))
-    read = read_lists(text, SourceStructure(held=held), scope, OPERATOR)
+    held = tuple((at, DraftInset("picture")) for at in (first - 1, first, last, last + 1))
+    read = read_lists(plain_document(text, insets=held), scope, OPERATOR).document.draft
     assert (read.text[:first], read.text[last:]) == (text[:first], text[last:])
     assert read.text[first:last].split("\n") == [" " * 8] * 2
-    assert read.structure.held == (held[0], held[-1])
+    assert read.insets == (held[0], held[-1])
 
 
 @pytest.mark.parametrize(
@@ -231,8 +236,8 @@ def test_a_list_whose_headings_are_deleted_is_not_written(scope: ReportScope) ->
 
 def test_a_merged_cell_is_merged_in_every_row(scope: ReportScope) -> None:
     sketch = "代表名册/姓名|性别||民族/_|_||_"
-    held = (SourceInset(text_of(sketch).rindex("\t"), joins="left"),)
-    form = Form(scope, sketch, SourceStructure(held=held))
+    held = [(text_of(sketch).rindex("\t"), DraftInset(joins="left"))]
+    form = Form(scope, sketch, held)
     assert form.first.settings.merged == (2,)
     assert [inset.joins for _, inset in form.draft.insets] == ["left"] * 3
 

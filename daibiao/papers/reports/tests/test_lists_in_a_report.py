@@ -7,13 +7,13 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.from_earlier import NONE_LISTED
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.papers.reports.tests.drafting import signed
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.records.activities.models import Training
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
 

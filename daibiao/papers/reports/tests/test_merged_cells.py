@@ -8,6 +8,7 @@ from docx.shared import Mm, Twips
 
 from daibiao.papers.reports.drafts.draft import MARKS
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.export.typeset import paper_of
@@ -21,7 +22,6 @@ from daibiao.papers.reports.tests.word_files import (
     read,
     renewed,
 )
-from daibiao.papers.reports.uploads.structure import load_structure
 from daibiao.text.documents import html
 from daibiao.text.documents.paper import Paper
 from daibiao.text.documents.table_grid import grid_of
@@ -67,7 +67,7 @@ def test_both_rows_of_a_heading_stand_on_every_page() -> None:
 @pytest.mark.slow
 def test_merges_are_kept_by_a_template_a_stored_draft_and_the_page() -> None:
     past, draft = read(with_two_heads()), drafted(with_two_heads())
-    assert load_structure({}, json.loads(json.dumps(past.carried.as_json))) == past.carried
+    assert load_document(json.loads(json.dumps(dump_document(past.document)))) == past.document
     assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
     assert from_page(sent_draft(draft)).draft == draft
 

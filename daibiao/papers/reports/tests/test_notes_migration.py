@@ -1,13 +1,17 @@
 """An upgrade brings the notes beside a paper's text into today's shape."""
 
+from dataclasses import replace
 from importlib import import_module
 from typing import Any
 
 import pytest
 
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, read_note
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.tests.test_sentence_notes import PIPE, SENTENCES, draft_of, facts_in
 
 migration = import_module("daibiao.papers.reports.migrations.0043_notes_of_sentences")
@@ -29,6 +33,15 @@ def notes_in(paragraphs: list[dict[str, Any]]) -> list[MarginNote]:
 
 ORIGINAL = old_note("original", "a" * 10, SENTENCES[1])
 REWORDED = old_note("reworded", "a" * 32, "另有2条尚未办结")
+
+
+def test_a_removed_sentence_becomes_nodes_with_its_chips() -> None:
+    to_nodes = import_module("daibiao.papers.reports.migrations.0048_templates_and_notes_as_trees")
+    note = MarginNote("original", "a", 0, r"到【1\#站#homes.names】花【2.5#a.b@c=村/万】万元。")
+    tree = dump_document(Document(DRAFT, notes=(note,)))
+    assert (to_nodes.convert_sentences(tree), to_nodes.convert_sentences(tree)) == (True, False)
+    pieces = ("到", Chip("homes.names", "1#站"), "花", Chip("a.b@c=村", "2.5", "万"), "万元。")
+    assert load_document(tree).notes == (replace(note, text="", pieces=pieces),)
 
 
 @pytest.mark.parametrize(

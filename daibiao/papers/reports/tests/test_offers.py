@@ -9,7 +9,7 @@ from daibiao.core.places.models import Township
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
@@ -62,12 +62,14 @@ def facts(recorded_town: Township) -> ReportFacts:
 def blanks_of(
     facts: ReportFacts, words: str, meant: dict[str, dict[str, ChoiceSource]]
 ) -> OpenBlanks:
-    composed, _ = renew_for(facts.scope, 2025, TITLE + words)
-    return OpenBlanks.of(composed, draft_of(composed), facts, {}, meant)
+    composed, _ = renew_for(facts.scope, 2025, plain_document(TITLE + words))
+    return OpenBlanks.of(composed, composed.draft, facts, {}, meant)
 
 
 def stored(town: Township, words: str) -> Report:
-    start = ReportStart(township=town, year=2025, period=YEAR, words=TITLE + words)
+    start = ReportStart(
+        township=town, year=2025, period=YEAR, template=plain_document(TITLE + words)
+    )
     return start_report(start=start, by=OPERATOR)
 
 

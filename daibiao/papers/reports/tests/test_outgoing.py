@@ -45,6 +45,7 @@ from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township
+from tests.support.token_lines import token
 
 pytestmark = pytest.mark.django_db
 
@@ -176,7 +177,7 @@ def test_correcting_a_record_does_not_release_its_old_words(
     assert "未接通管道" in text_of(report)
     if is_reworded:
         (chip,) = (p.chip for p in review_of(report).draft.chips if "未接通" in p.chip.text)
-        retype(report, chip.token, f"{chip.text}，很着急")
+        retype(report, token(chip), f"{chip.text}，很着急")
     opinion = Opinion.objects.get()
     opinion.content = "吃水不便"
     save(row=opinion, township=opinion.township_id, by=OPERATOR)

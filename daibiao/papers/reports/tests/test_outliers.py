@@ -3,10 +3,10 @@
 from dataclasses import replace
 from decimal import Decimal
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import RenewedText, compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
@@ -42,7 +42,9 @@ def left_open(report: RenewedText) -> list[str]:
 
 
 def test_number_of_one_place_is_not_replaced_by_the_town_total() -> None:
-    report = compose(OWN + "接待选民45人次，收集意见31条。\n收到代表建议22件。", asked())
+    report = compose(
+        plain_document(OWN + "接待选民45人次，收集意见31条。\n收到代表建议22件。"), asked()
+    )
     assert left_open(report) == ["45人次", "31条"]
     assert "45人次" in report.open[0].why
     assert "296人次" in report.open[0].why
@@ -52,8 +54,8 @@ def test_number_of_one_place_is_not_replaced_by_the_town_total() -> None:
 
 
 def test_the_draft_gives_the_same_reason_and_offers_the_figure() -> None:
-    report = compose(OWN + "接待选民45人次。", asked())
-    seen = review(draft_of(report), asked())
+    report = compose(plain_document(OWN + "接待选民45人次。"), asked())
+    seen = review(report.draft, asked())
     (place,) = seen.open
     assert not seen.remarks
     assert place.why == report.open[0].why
@@ -61,20 +63,20 @@ def test_the_draft_gives_the_same_reason_and_offers_the_figure() -> None:
 
 
 def test_rate_of_an_outlier_stays_open() -> None:
-    report = compose(OWN + "收到代表建议90件，办结率85%。", asked())
+    report = compose(plain_document(OWN + "收到代表建议90件，办结率85%。"), asked())
     assert left_open(report) == ["90件", "85%"]
 
 
 def test_outcome_of_an_outlier_stays_open() -> None:
-    report = compose(OWN + "收到代表建议90件，已办结19件。", asked())
+    report = compose(plain_document(OWN + "收到代表建议90件，已办结19件。"), asked())
     assert left_open(report) == ["90件", "19件"]
 
 
 def test_small_numbers_are_not_flagged_as_outliers() -> None:
-    assert not compose(OWN + "全年组织视察2次。", asked()).open
+    assert not compose(plain_document(OWN + "全年组织视察2次。"), asked()).open
 
 
 def test_model_text_is_not_checked_for_outliers() -> None:
     elsewhere = "现有镇人大代表63名。化解矛盾纠纷300起。全年培训30人次。接待选民45人次。"
-    assert not compose(elsewhere, asked()).open
-    assert not compose("接待选民45人次。", asked()).open
+    assert not compose(plain_document(elsewhere), asked()).open
+    assert not compose(plain_document("接待选民45人次。"), asked()).open

@@ -11,13 +11,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.lib.word_changes import find_text_changes, follow_span
-from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.drafts.review import open_places
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file, hidden_content_notice
 from daibiao.papers.reports.tests.word_files import document_of
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.values import with_typed_number
 from daibiao.text.documents.blanks import find_blank_cells
 from daibiao.text.documents.reader import read
@@ -37,8 +37,8 @@ SAMPLES = Path(__file__).parents[4] / "tests/samples"
 
 
 def draft_in(file: bytes) -> Draft:
-    upload = read_template(file)
-    return draft_as_written(upload.text, upload.carried, str)
+    upload = parse_file(file)
+    return as_written(upload.document)
 
 
 def cleaned(file: bytes) -> bytes:
@@ -193,7 +193,7 @@ def test_an_empty_cell_is_a_blank_where_an_entry_is_due(
 
 def test_the_empty_cells_of_a_plain_text_are_blanks_too() -> None:
     text = "情况表\n村\t次数\t人次\n东岭村\t\t\n"
-    assert read_template(text.encode()).text.endswith("东岭村\t__\t__\n")
+    assert parse_file(text.encode()).text.endswith("东岭村\t__\t__\n")
 
 
 _texts = st.lists(st.text("甲乙12X\t ，", max_size=8), max_size=5).map("\n".join)
@@ -222,5 +222,5 @@ def test_a_filled_copy_has_no_hidden_text_or_deletion_and_the_clerk_is_told() ->
     with ZipFile(BytesIO(filled)) as archive:
         parts = "".join(archive.read(name).decode(errors="ignore") for name in archive.namelist())
     assert [words for words in ("孙有才", "周满仓", "王秘书") if words in parts] == []
-    assert "视察调研3次" in read_template(filled).text
+    assert "视察调研3次" in parse_file(filled).text
     assert "修订记录、隐藏文字" in hidden_content_notice(file)

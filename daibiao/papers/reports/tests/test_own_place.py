@@ -7,6 +7,7 @@ import pytest
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.review import blank_at, review
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.queries import draft_of_report, load_context
@@ -28,7 +29,7 @@ TYPED = (
 def test_every_span_gets_the_answer_of_the_review() -> None:
     town, period = a_township(), Period.year(2025)
     some_opinions(town, 3)
-    start = ReportStart(township=town, year=2025, period=period, words=SEED)
+    start = ReportStart(township=town, year=2025, period=period, template=plain_document(SEED))
     renewed = draft_of_report(start_report(start=start, by=OPERATOR))
     draft = Draft((*renewed.paragraphs, *TYPED))
     context = load_context(ReportScope(town, period), 2025, text=draft.text)

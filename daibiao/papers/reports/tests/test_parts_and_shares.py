@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import compose
 from daibiao.papers.reports.drafts.draft import Chip, Draft
 from daibiao.papers.reports.drafts.evidence.proofs import SentenceGround, assess_sentences
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.review import review
 from daibiao.papers.reports.reader.figure_search import ask_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 from daibiao.text.prose.lexicon.vocabulary import Named
@@ -31,12 +31,14 @@ def with_values(numbers: dict[str, int], unit: str = "") -> ReportContext:
 def codes(text: str) -> list[str | None]:
     return [
         b.best if b.is_likely else None
-        for b in compose(f"青山镇2024年人大工作总结\n{text}", with_values({})).bindings
+        for b in compose(
+            plain_document(f"青山镇2024年人大工作总结\n{text}"), with_values({})
+        ).bindings
     ]
 
 
 def draft_with(*pieces: str | Chip) -> Draft:
-    (paragraph,) = draft_of(renew("这是正文。")).paragraphs
+    (paragraph,) = renew("这是正文。").draft.paragraphs
     return Draft((replace(paragraph, pieces=pieces),))
 
 
@@ -91,9 +93,9 @@ def test_description_of_a_mechanism_binds_no_figures() -> None:
 @pytest.mark.parametrize(("yuan", "words"), [(30310, "3.03"), (15150, "1.52"), (30000, "3")])
 def test_money_is_rounded_and_not_called_wrong(yuan: int, words: str) -> None:
     values = with_values({"funds.spent": yuan}, "元")
-    report = compose("支出活动经费2.6万元。", values)
+    report = compose(plain_document("支出活动经费2.6万元。"), values)
     assert (report.text, report.findings) == (f"支出活动经费{words}万元。", ())
-    assert review(draft_of(report), values).changed == ()
+    assert review(report.draft, values).changed == ()
 
 
 def test_a_stored_exact_amount_has_not_changed() -> None:

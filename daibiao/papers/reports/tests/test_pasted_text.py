@@ -7,13 +7,12 @@ from textwrap import wrap
 
 import pytest
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import compose
 from daibiao.papers.reports.drafts.draft import DraftInset
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
-from daibiao.papers.reports.uploads.structure import SourceInset, SourceStructure
 from daibiao.text.documents import pdf
 from daibiao.text.documents.text_to_paper import paper_from_text
 from daibiao.text.proofreading.run import proofread
@@ -86,10 +85,8 @@ def test_wrong_sum_across_lines_is_reported_at_its_original_offset() -> None:
 
 def test_pictures_and_headings_of_word_keep_their_places() -> None:
     text = f"{TITLE}　　全年召开主席团会议 4\n次, 都有记录。\n监督\n视察很认真。"
-    carried = SourceStructure(headings={3: 1}, held=(SourceInset(text.index("都有"), "key", 80),))
-    _, body, heading, _ = draft_of(
-        compose(text, sample_context(), carried.pictures), carried
-    ).paragraphs
+    past = plain_document(text, {3: "heading1"}, [(text.index("都有"), DraftInset("key", 80))])
+    _, body, heading, _ = compose(past, sample_context()).draft.paragraphs
     assert (heading.kind, heading.text) == ("heading1", "监督")
     before = body.pieces[body.pieces.index(DraftInset("key", 80)) - 1]
     assert before == "次，"

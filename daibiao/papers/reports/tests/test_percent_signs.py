@@ -8,6 +8,7 @@ from openpyxl import Workbook, load_workbook
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
@@ -80,7 +81,7 @@ def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
 
 def test_a_renewed_rate_has_its_sign(town: Township) -> None:
     last_year = tabbed("2024年统计表/项目|数量/人代会出席率|90/代表之家村级覆盖率|40%")
-    renewed, _ = renew_for(ReportScope(town, YEAR), 2025, last_year)
+    renewed, _ = renew_for(ReportScope(town, YEAR), 2025, plain_document(last_year))
     assert renewed.text.endswith(tabbed("人代会出席率|100%/代表之家村级覆盖率|50%"))
 
 

@@ -11,6 +11,7 @@ from daibiao.papers.reports import actions
 from daibiao.papers.reports.actions import NoNumber, TargetGone, VersionedSpan
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.typed_text import NoDraft
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.following import refresh
@@ -34,7 +35,7 @@ def town() -> Township:
 @pytest.fixture
 def report(town: Township) -> Report:
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
-    start = ReportStart(township=town, year=2025, period=period, words=PAST)
+    start = ReportStart(township=town, year=2025, period=period, template=plain_document(PAST))
     return start_report(start=start, by=OPERATOR)
 
 
@@ -73,7 +74,9 @@ def test_report_actions_need_write_permission(report: Report) -> None:
             write()
     assert fresh(report).version == 1
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
-    start = ReportStart(township=report.township, year=2025, period=period, words=PAST)
+    start = ReportStart(
+        township=report.township, year=2025, period=period, template=plain_document(PAST)
+    )
     with pytest.raises(NotAllowed):
         start_report(start=start, by=STRANGER)
 

@@ -9,7 +9,8 @@ from daibiao.core.places.models import Home, Township
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -109,7 +110,7 @@ def test_the_former_deputys_name_brings_none_of_his_numbers(town: Township) -> N
 
 
 def test_a_blank_that_one_deputy_leaves_open_is_counted_for_each(town: Township) -> None:
-    draft = draft_as_written("述职报告\n我领衔提出建议XX件。", NO_STRUCTURE, str)
+    draft = as_written(plain_document("述职报告\n我领衔提出建议XX件。"))
     papers = SettledPaper(draft, ReportFacts(of_deputy(town, "周林"))).papers()
     assert [one.draft.text.rpartition("建议")[2] for one in papers] == ["XX件。", "1件。", "1件。"]
 

@@ -1,12 +1,12 @@
 from dataclasses import replace
 
 from daibiao.papers.reports.drafts.chip_values import refresh_chips, verify_chips
-from daibiao.papers.reports.drafts.conversion import chip_and_unit, draft_of
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, chip_and_unit
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.review import DraftReview, open_places, review
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.tests.review_context import context_with_trainings
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 
 PAST = """\
@@ -25,7 +25,7 @@ XXX镇人大主席团
 
 
 def written(past: str = PAST, trainings: int | None = 14) -> Draft:
-    return draft_of(compose(past, context_with_trainings(trainings)))
+    return compose(plain_document(past), context_with_trainings(trainings)).draft
 
 
 def body(*pieces: str | Chip) -> Draft:

@@ -10,7 +10,8 @@ from daibiao.papers.reports.assistant.revisions.chip_restore import (
     relink,
 )
 from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange, compare, lines_of
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
+from tests.support.token_lines import read_line
 
 LINES = (
     "一、主要工作",

@@ -3,10 +3,11 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, sentence_notes_after
 from daibiao.papers.reports.drafts.sentences import sentences_of
+from tests.support.token_lines import read_line
 
 TOUR, PIPE, STUDY = "record.a.place@id=1", "record.b.unit@id=2", "record.a.topic@id=3"
 SENTENCES = (

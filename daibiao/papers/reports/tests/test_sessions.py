@@ -3,9 +3,10 @@
 from dataclasses import replace
 from datetime import date
 
+from daibiao.papers.reports.drafts.compose import RenewedText, compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.reader.sittings import parse_sittings
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, compose
 
 TITLE = "青山镇2024年人大工作总结\n"
 HELD = (
@@ -17,7 +18,7 @@ HELD = (
 def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> RenewedText:
     wanted_then = sample_context()
     return compose(
-        TITLE + text,
+        plain_document(TITLE + text),
         replace(
             wanted_then,
             known=replace(
@@ -83,14 +84,16 @@ def test_a_report_whose_title_has_no_year_says_it_in_its_opening() -> None:
     )
     wanted_then = replace(sample_context(), year=2024, cut_off=date(2024, 12, 20))
     known = replace(wanted_then.known, sittings=tuple(parse_sittings((*one, 0) for one in HELD)))
-    lines = compose(past, replace(wanted_then, known=known)).text.splitlines()
+    lines = compose(plain_document(past), replace(wanted_then, known=known)).text.splitlines()
     assert lines[1] == "——二〇二五年一月八日在青山镇第十九届人民代表大会第五次会议上"
     assert lines[3:] == [
         "我向大会报告二〇二四年的工作和二〇二五年的安排【去年的事，请核】。",
         "一、二〇二四年工作回顾",
     ]
     # of a neighbour's report the session is asked about, though its name begins with the town's
-    theirs = compose(past.replace("青山镇", "青石镇"), wanted_then).text.splitlines()[1]
+    theirs = compose(
+        plain_document(past.replace("青山镇", "青石镇")), wanted_then
+    ).text.splitlines()[1]
     assert theirs.endswith("第十九届人民代表大会第四次会议【待核】上")
 
 

@@ -11,7 +11,6 @@ from daibiao.core.registers.standing import Standing
 from daibiao.core.registers.voiding import StandingChange, set_standing
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import save_text
-from daibiao.papers.reports.drafts.typed_text import from_lines
 from daibiao.papers.reports.editing.storage import DraftConflict
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
@@ -40,6 +39,7 @@ from daibiao.papers.reports.tests.drafting import ticks
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.text.proofreading.run import proofread
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
+from tests.support.token_lines import from_token_lines, tokens_of
 
 pytestmark = pytest.mark.slow
 
@@ -76,8 +76,10 @@ def sign(report: Report, by: Author = OPERATOR, **request_fields: str) -> Editio
 def rewrite(report: Report, old: str, new: str) -> None:
     report.refresh_from_db()
     known = draft_of_report(report)
-    lines = "\n".join(paragraph.tokens for paragraph in known.paragraphs).replace(old, new)
-    save_text(report=report, version=report.version, draft=from_lines(lines, known), by=OPERATOR)
+    lines = "\n".join(tokens_of(paragraph) for paragraph in known.paragraphs).replace(old, new)
+    save_text(
+        report=report, version=report.version, draft=from_token_lines(lines, known), by=OPERATOR
+    )
 
 
 def test_an_edition_holds_the_figures_with_their_rows(report: Report, town: Township) -> None:

@@ -10,6 +10,7 @@ from daibiao.core.places.models import ReportYear, Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.actions import take_in_statements
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.material import state_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import refresh
@@ -229,7 +230,7 @@ def test_the_table_says_which_activities_it_counts(town: Township) -> None:
 
 def test_an_empty_register_fills_no_blank_with_zero(town: Township) -> None:
     words = "青山镇2024年人大工作汇报\n为XX个代表之家配齐了桌椅。将代表分成XX个代表小组。"
-    assert text_of(drafted(town, "", words=words)).count("XX个") == 2
+    assert text_of(drafted(town, "", template=plain_document(words))).count("XX个") == 2
 
 
 def test_like_cases_without_a_story_share_one_sentence_that_stays_hers(town: Township) -> None:

@@ -2,9 +2,10 @@
 
 import pytest
 
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.bound_figures import bound_figures
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
 from daibiao.papers.reports.uploads.renewing.years import NO_YEAR
@@ -14,7 +15,7 @@ TITLE = "青山镇2024年人大工作总结\n"
 
 
 def renewed(words: str, title: str = TITLE) -> str:
-    return compose(title + words, sample_context()).text
+    return compose(plain_document(title + words), sample_context()).text
 
 
 @pytest.mark.parametrize(
@@ -34,7 +35,7 @@ def test_the_year_is_found_below_a_letterhead_and_by_the_day(opening: str) -> No
 
 def test_a_report_that_only_bears_a_day_is_moved_and_still_asked_for_its_year() -> None:
     past = "主席团工作报告\n——在镇第九届人民代表大会第三次会议上\n（2025年3月15日）\n各位代表："
-    report = compose(past, sample_context())
+    report = compose(plain_document(past), sample_context())
     assert f"第三次会议{UNCHECKED}上\n（2026年3月15日{UNCHECKED}）" in report.text
     assert NO_YEAR in {finding.message for finding in report.findings}
 

@@ -16,6 +16,7 @@ from daibiao.papers.reports.tests.small_town import recorded_town, town
 from tests.support.builders import OPERATOR
 from tests.support.county_forms import build_form
 from tests.support.editor_json import tree_of
+from tests.support.token_lines import tokens_of
 
 __all__ = ["recorded_town", "town"]
 pytestmark = pytest.mark.django_db
@@ -57,7 +58,7 @@ def test_links_are_counted_and_a_typed_number_stands_above_one(town: Township) -
     _, office, _, *rows = draft_of_report(report).paragraphs
     assert office.text == "填报单位：青山镇人大"
     assert [one.text for one in rows] == ["建议\t4", "代表\t7", "其他\t__", "比例\t100%"]
-    assert rows[0].tokens == "建议\t【4#suggestions.received】"
+    assert tokens_of(rows[0]) == "建议\t【4#suggestions.received】"
     assert (report.name, report.year, report.sheet_cells) == ("县里的表", 2025, {})
     assert report.form_key
     assert opened(report).version == report.version

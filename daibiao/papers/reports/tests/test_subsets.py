@@ -16,11 +16,12 @@ from daibiao.figures.subsets import SUBSETS, Among
 from daibiao.lib.periods import Period
 from daibiao.ops.commands import verify
 from daibiao.ops.parser import Parser
+from daibiao.papers.reports.drafts.compose import RenewedText
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.queries import draft_of_report, review_of
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText
-from daibiao.papers.reports.uploads.renewing.edits import apply_edits
 from daibiao.papers.reports.uploads.renewing.numbers import number_edit
 from daibiao.records.activities.models import Activity
 from daibiao.records.events.models import Event, EventKind
@@ -60,7 +61,8 @@ def with_likely_offers(town: Township, text: str) -> str:
     composed, context = renew_text(town, 2025, YEAR, text)
     likely = (one for one in composed.bindings if one.is_likely)
     edits = [number_edit(replace(one, figure=one.best), context) for one in likely]
-    return apply_edits(composed.template, edits).text
+    made = (Edit(one.start, one.end, (one.text,)) for one in edits)
+    return apply_edits(plain_document(composed.template), made).draft.text
 
 
 def assert_filled(town: Township, expected: str, text: str) -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.lib.nested_texts import joined_texts, map_texts
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.drafts.fields import TemplatePlace, ValueLink
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.recipe import ParagraphRecipe
@@ -17,6 +17,7 @@ from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.drafts.typed_text import NoDraft, from_page
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from tests.support.editor_json import sent_lines
+from tests.support.token_lines import read_line
 
 CLERKS = Link(LinkAuthor.CLERK, (Operand("opinions.received"),), has_filled=True)
 MODELS = Link(LinkAuthor.MODEL, (Operand("a.b", "x"), Operand("a.c")), "v0/v1", is_in_bulk=True)

@@ -10,14 +10,13 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.assistant.revisions.placeholders import with_placeholders
 from daibiao.papers.reports.check_results import ValueVerdict
-from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
+from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for, template_job, with_links
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town
-from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.papers.reports.writing.sheet.fact_book import FactBook
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from tests.support.link_answers import answer_to
@@ -71,7 +70,10 @@ def states(paper: VerifiedPaper) -> list[tuple[str, str]]:
 def test_a_paper_of_another_year_or_town_is_noticed(
     facts: ReportFacts, title: str, notices: tuple[str, ...]
 ) -> None:
-    assert verify_upload(UploadedReport(f"{title}\n依法履职。"), facts).notices == notices
+    assert (
+        verify_upload(UploadedReport(plain_document(f"{title}\n依法履职。")), facts).notices
+        == notices
+    )
 
 
 @pytest.mark.parametrize(
@@ -86,13 +88,14 @@ def test_a_paper_of_another_year_or_town_is_noticed(
 )
 def test_a_paper_beyond_the_limits_is_refused(facts: ReportFacts, text: str, why: str) -> None:
     with pytest.raises(Refused, match=why):
-        verify_upload(UploadedReport(text), facts)
+        verify_upload(UploadedReport(plain_document(text)), facts)
 
 
 def test_a_year_without_records_is_refused(recorded_town: Township) -> None:
     with pytest.raises(Refused, match="青山镇2010年还没有台账记录"):
         verify_upload(
-            UploadedReport("总结"), ReportFacts(ReportScope(recorded_town, Period.year(2010)))
+            UploadedReport(plain_document("总结")),
+            ReportFacts(ReportScope(recorded_town, Period.year(2010))),
         )
 
 
@@ -118,8 +121,8 @@ def test_a_models_link_makes_a_number_comparable(facts: ReportFacts) -> None:
 
 def test_a_model_fills_one_blank_and_takes_another_back(facts: ReportFacts) -> None:
     text = "总结\n好点子有XX件。召开人代会XX次。新修水渠XX公里。\n有镇人大代表XX名。"
-    composed, _ = renew_for(facts.scope, 2025, text)
-    linking = UnstoredLinking(draft_of(composed), facts)
+    composed, _ = renew_for(facts.scope, 2025, plain_document(text))
+    linking = UnstoredLinking(composed.draft, facts)
     lines = "<收到代表建议4件>|4", "无", "无", "<镇人大代表3名>|3"
     answer = linking.read(answer_to(linking.request().text, *lines))
     linked = with_links(composed, linking, answer, facts.scope.town)

@@ -4,7 +4,8 @@ import pytest
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.checking.paper_reader import reader_of
-from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.ranked_counts import CountRanker
@@ -21,7 +22,7 @@ def facts(recorded_town: Township) -> ReportFacts:
 
 
 def first_answer(facts: ReportFacts, sentence: str, words: str) -> str:
-    reader = reader_of(draft_as_written(f"总结\n{sentence}", NO_STRUCTURE, str), facts)
+    reader = reader_of(as_written(plain_document(f"总结\n{sentence}")), facts)
     place = next(one for one in reader.places.values() if one.is_blank)
     offers = answers_for(words, place, reader, CountRanker(reader, {}, {})).offers
     return offers[0].words if offers else ""

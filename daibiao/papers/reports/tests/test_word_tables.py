@@ -2,11 +2,11 @@
 
 import pytest
 
-from daibiao.papers.reports.drafts.conversion import draft_of
 from daibiao.papers.reports.reader.paper import name_figures
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.tests.renewal_helpers import renew
 from daibiao.papers.reports.tests.word_table_samples import HOME, NAMES, OTHER_HOME, STEPS, TITLE
+from tests.support.token_lines import tokens_of
 
 
 def figures(table: str, title: str = TITLE) -> list[str | None]:
@@ -84,7 +84,7 @@ def test_a_table_set_with_spaces_is_a_table() -> None:
 
 def test_a_column_in_ten_thousands_is_filled_so() -> None:
     report = renew(f"{TITLE}项目\t金额（万元）\n拨入活动经费\t3.2")
-    assert draft_of(report).paragraphs[-1].tokens == "拨入活动经费\t【4.5#funds.appropriated/万】"
+    assert tokens_of(report.draft.paragraphs[-1]) == "拨入活动经费\t【4.5#funds.appropriated/万】"
 
 
 @pytest.mark.parametrize(

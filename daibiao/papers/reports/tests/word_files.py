@@ -7,11 +7,11 @@ import docx
 from docx.document import Document
 from docx.table import Table
 
-from daibiao.papers.reports.drafts.conversion import draft_of
+from daibiao.papers.reports.drafts.compose import compose
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.tests.renewal_helpers import renew
-from daibiao.papers.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.papers.reports.tests.renewal_helpers import sample_context
 from daibiao.text.documents import docx as word
 from daibiao.text.documents.paper import Paper
 
@@ -41,15 +41,14 @@ def add_table(document: Document, text: str, *merges: tuple[int, int, int, int])
 def read(source: Document | str) -> UploadedReport:
     """A text is read as a .txt file."""
     if isinstance(source, str):
-        return read_uploaded_report(source.encode())
+        return parse_file(source.encode(), with_blanks=False)
     buffer = BytesIO()
     source.save(buffer)
-    return read_uploaded_report(buffer.getvalue())
+    return parse_file(buffer.getvalue(), with_blanks=False)
 
 
 def drafted(source: Document | str) -> Draft:
-    past = read(source)
-    return draft_of(renew(past.text), past.carried)
+    return compose(read(source).document, sample_context()).draft
 
 
 def renewed(source: Document | str) -> Paper:

@@ -1,1 +1,1 @@
-"""Read an uploaded file (`reader.py`), and turn its text into this year's (`renewing/`)."""
+"""The rules that turn an uploaded text into this year's (`renewing/`)."""

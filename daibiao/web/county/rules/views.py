@@ -30,11 +30,11 @@ from daibiao.office.importing.resolve.word_meanings import (
 )
 from daibiao.office.importing.write.saved_choices import newest_plans, share_plan, unshare_plan
 from daibiao.papers.binder.queries import own_checklists
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.own_file import hidden_content_notice
 from daibiao.papers.reports.export.templates import save_county_template, withdraw_template
 from daibiao.papers.reports.export.word_files import NamesResidents
 from daibiao.papers.reports.queries import templates_given_by
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.homes.actions import drop_standard, save_standard
 from daibiao.records.homes.models.standards import Evidence, HomeStandard
 from daibiao.records.homes.queries import standards_given_by
@@ -68,7 +68,7 @@ class TemplateForm(forms.Form):
         file = self.cleaned_data["file"]
         data = file.read(MAX_FILE_BYTES + 1)
         try:
-            self.past = read_template(data)
+            self.past = parse_file(data)
         except Refused as error:
             raise forms.ValidationError(str(error)) from error
         return file

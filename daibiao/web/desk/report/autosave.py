@@ -24,7 +24,7 @@ from daibiao.papers.reports.assistant.revisions.draft_merge import (
 from daibiao.papers.reports.drafts.diff import ComparedText, compared_words
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.typed_text import NoDraft, from_page
+from daibiao.papers.reports.drafts.typed_text import NoDraft, as_lines, from_page
 from daibiao.papers.reports.editing.editing_lock import acquire_lock as take_hold
 from daibiao.papers.reports.editing.editing_lock import release_lock
 from daibiao.papers.reports.editing.storage import DraftConflict
@@ -57,7 +57,7 @@ def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
     """Show a report's whole text for editing, or save it on a POST.
 
     The editor gets JSON, with a notice of the values that the records changed. Without JavaScript
-    it is one text box, with a linked number written as 【14#training.sessions】.
+    it is one text box.
     """
     desk, row = get_desk_and_report(request, report)
     if request.method == "POST":
@@ -67,7 +67,7 @@ def save_report_text(request: HttpRequest, report: int) -> HttpResponse:
         notice = render_to_string("desk/report/edit_result.html", context, request)
         return JsonResponse(build_editor_payload(row) | {"notice": notice})
     draft = draft_of_report(row)
-    initial = {"version": row.version, "base": _as_json(draft), "text": _as_lines(draft)}
+    initial = {"version": row.version, "base": _as_json(draft), "text": as_lines(draft)}
     return _text_page(request, desk, row, ReportTextForm(initial=initial))
 
 
@@ -144,7 +144,7 @@ def _text_page(
     lines = form["text"].value() or ""
     if sent := form["draft"].value():
         with suppress(NoDraft):  # the form's own error says so
-            lines = _as_lines(from_page(sent).draft)
+            lines = as_lines(from_page(sent).draft)
     context = {
         "desk": desk,
         "report": report,
@@ -193,7 +193,3 @@ def _sides(clash: MergeClash) -> list[list[ComparedText]]:
 
 def _as_json(draft: Draft) -> str:
     return json.dumps(editor_tree(Document(draft)), ensure_ascii=False, separators=(",", ":"))
-
-
-def _as_lines(draft: Draft) -> str:
-    return "\n".join(paragraph.tokens for paragraph in draft.paragraphs)

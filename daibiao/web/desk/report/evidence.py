@@ -32,7 +32,7 @@ from daibiao.figures.rows import list_counted_rows, recount_rows
 from daibiao.figures.series import BreakdownPart, by_part
 from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
+from daibiao.papers.reports.drafts.blanks import NAME_FIGURES
 from daibiao.papers.reports.drafts.draft import Chip, Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.rounding import says_truly

@@ -15,7 +15,8 @@ from daibiao.core.people.models import Person
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import kind_of_paper
-from daibiao.papers.reports.creation import ReportStart
+from daibiao.papers.reports.creation import NO_TEMPLATE, ReportStart
+from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
 from daibiao.papers.reports.editing.from_records.first_draft import (
     EventChoice,
@@ -25,8 +26,10 @@ from daibiao.papers.reports.editing.from_records.first_draft import (
 )
 from daibiao.papers.reports.editing.storage import MAX_NAME_CHARS
 from daibiao.papers.reports.export.templates import (
+    document_to_fill,
+    document_to_renew,
     save_town_template,
-    words_to_fill,
+    text_of_template,
 )
 from daibiao.papers.reports.export.word_files import store_checked_upload, word_file_of
 from daibiao.papers.reports.facts.recent import recent_facts
@@ -45,12 +48,6 @@ from daibiao.papers.reports.queries import (
     templates_of,
 )
 from daibiao.papers.reports.totals.reporting_year import year_reported_on
-from daibiao.papers.reports.uploads.reader import (
-    UploadedReport,
-    read_template,
-    read_uploaded_report,
-)
-from daibiao.papers.reports.uploads.structure import load_structure
 from daibiao.papers.reports.writing.outlines import BY_SLUG, main_form
 from daibiao.papers.reports.writing.outlines.described import OTHER, READY_LINES
 from daibiao.text.documents.reader import MAX_FILE_BYTES
@@ -114,7 +111,7 @@ class NewReportForm(forms.Form):
     ) -> None:
         super().__init__(*args, **kwargs)
         asked = self.data.get("source", asked)
-        self.desk, self.past, self.content = desk, UploadedReport(""), b""
+        self.desk, self.past, self.content = desk, UploadedReport(NO_TEMPLATE), b""
         self.past_text, self.notices = "", list[str]()
         self.templates = {str(template.pk): template for template in templates}
         key = parse_number(asked.removeprefix(REPORT)) if asked.startswith(REPORT) else -1
@@ -155,7 +152,9 @@ class NewReportForm(forms.Form):
 
     def _text_of(self, source: str) -> str:
         """Return the text of a file or a kept template; nothing for any other source."""
-        return self.templates[source].text if source in self.templates else self.past.text
+        return (
+            text_of_template(self.templates[source]) if source in self.templates else self.past.text
+        )
 
     @cached_property
     def is_first_session(self) -> bool:
@@ -248,7 +247,7 @@ class NewReportForm(forms.Form):
             return
         self.content = text.encode() or file.read(MAX_FILE_BYTES + 1)
         try:
-            self.past = read_template(self.content)
+            self.past = parse_file(self.content)
         except Refused as error:
             self.add_error("file", str(error))
 
@@ -306,17 +305,15 @@ class NewReportForm(forms.Form):
         if purpose is FilePurpose.CHECK and cleaned["source"] == FILE and not cleaned["by_model"]:
             return self._to_check(start)
         template = self._get_or_save_template(by)
-        words, structure = template.text, load_structure(template.headings, template.beside)
-        if purpose is FilePurpose.FILL:
-            words, structure = words_to_fill(template)
-        scope = self.scope_of(template.text)
+        load = document_to_fill if purpose is FilePurpose.FILL else document_to_renew
+        pattern = text_of_template(template)  # without residents, as a model may get it
+        scope = self.scope_of(pattern)
         return replace(
             start,
-            words=words,
-            pattern=template.text,  # without residents, as a model may get it
+            template=load(template),
+            pattern=pattern,
             is_borrowed=is_borrowed(template),
             only_fills=purpose is FilePurpose.FILL,
-            carried=structure,
             pictures=[file for file in files_of(template) if file.is_picture],
             word_file=word_file_of(template),
             book=scope.register_slug,
@@ -331,7 +328,7 @@ class NewReportForm(forms.Form):
 
     def as_written(self) -> UploadedReport:
         """Return the upload without reading its gaps as blanks. Raises Refused."""
-        return read_uploaded_report(self.content)
+        return parse_file(self.content, with_blanks=False)
 
     def _to_check(self, start: ReportStart) -> ReportStart:
         """Return the parameters for checking a finished upload, unchanged. Raises Refused."""

@@ -18,6 +18,7 @@ from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.findings import NOT_RECORDED
 from daibiao.papers.reports.drafts.language_model import queue_model_check
 from daibiao.papers.reports.export.formula_cells import formula_cells
+from daibiao.papers.reports.export.templates import text_of_template
 from daibiao.papers.reports.filling.papers_for_each import changed_copies
 from daibiao.papers.reports.filling.stored_table import StoredTable, table_of, todos_of
 from daibiao.papers.reports.filling.todo_list import TodoItem, TodoKind, list_hints, value_key
@@ -240,6 +241,6 @@ def _own_paper(report: Report, draft: Draft) -> dict[str, Any] | None:
     share, kind = source.share_of(prose_of(draft)), kind_of_paper(draft.title, town)
     if share < MOSTLY_BORROWED or not kind:
         return None
-    texts = templates_of(town).values_list("pk", "text")
+    texts = ((one.pk, text_of_template(one)) for one in templates_of(town).defer(None))
     template = next((key for key, text in texts if digest_of(text) == source.template), None)
     return {"percent": round(100 * share), "form": BY_SLUG[kind], "template": template}

@@ -9,6 +9,7 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import Subject
 from daibiao.figures.subperiods import stretch_label
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.blanks import FOR_ALL, FOR_ONE, TemplateBlank
 from daibiao.papers.reports.drafts.draft import ROWS
 from daibiao.papers.reports.filling.blank_links import BlankLinker
 from daibiao.papers.reports.filling.paper_scope import subjects_of
@@ -19,7 +20,6 @@ from daibiao.papers.reports.filling.paragraph_scope import (
 )
 from daibiao.papers.reports.filling.stored_table import StoredTable
 from daibiao.papers.reports.filling.subject_columns import SubjectColumns
-from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, TemplateBlank
 from daibiao.papers.reports.filling.value_table import ValueRow, ValueState
 
 Choices = Sequence[tuple[str, str]]

@@ -8,9 +8,10 @@ from django import forms
 from daibiao.papers.reports.assistant.revisions.draft_merge import MergeSide
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.drafts.typed_text import MAX_TREE_BYTES, from_lines, from_page
 from daibiao.web.desk.report.edit_forms import VersionForm, hidden_number
-from daibiao.web.desk.report.editor_payload import restore_hidden_people
+from daibiao.web.desk.report.editor_payload import editor_tree, restore_hidden_people
 from daibiao.web.form_input import PresenceField
 
 KEEP_LABELS = {
@@ -57,8 +58,9 @@ class ReportTextForm(VersionForm):
         if self.cleaned_data["draft"]:
             sent = from_page(self.cleaned_data["draft"])
         else:
-            known = self.base_draft(current) or current
-            sent = Document(from_lines(self.cleaned_data["text"], known))
+            known = Document(self.base_draft(current) or current)
+            shown = load_document(editor_tree(known)).draft  # with the masks that the box had
+            sent = Document(from_lines(self.cleaned_data["text"], shown))
         return replace(sent, draft=restore_hidden_people(sent.draft, current))
 
 

@@ -80,7 +80,8 @@ def relink(draft: Draft, changes: Sequence[ParagraphChange]) -> list[RevisedPara
             )
         untouched = _with_untouched(change.text, source) if source else (change.text,)
         linked = (_linked(pieces, sentences) for pieces in split_sentences(untouched))
-        new = Paragraph(kind, merge_text(chain(*linked)), source.recipe if source else None)
+        recipe, origin = source.recipe if source else None, old.origin if old else None
+        new = Paragraph(kind, merge_text(chain(*linked)), recipe, origin)
         revisions.append(RevisedParagraph(change, old, new))
     return revisions
 

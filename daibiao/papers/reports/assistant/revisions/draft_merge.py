@@ -80,5 +80,5 @@ def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | MergeClash]
 
 
 def _content(paragraphs: Paragraphs) -> list[Content]:
-    """Return each paragraph's tokens and kind, without the recipe that each save rewrites."""
-    return [Content(paragraph.tokens, paragraph.kind) for paragraph in paragraphs]
+    """Return each paragraph's kind and pieces, without the recipe that each save rewrites."""
+    return [Content(one.text, repr((one.kind, one.pieces))) for one in paragraphs]

@@ -17,6 +17,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.drafts.draft import (
     BODY,
+    PICTURE_KEY_CHARS,
     Draft,
     DraftInset,
     Paragraph,
@@ -37,7 +38,6 @@ from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.periods import first_half
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
-from daibiao.papers.reports.uploads.structure import PICTURE_KEY_CHARS
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.composer import compose_paper
 from daibiao.papers.reports.writing.outlines.described import is_described, working_title

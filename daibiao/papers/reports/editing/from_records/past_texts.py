@@ -1,6 +1,7 @@
 """Read what an office wrote in earlier years: its reports, its goal and its practice."""
 
 from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.export.templates import text_of_template
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.models import Template
 from daibiao.papers.reports.queries import draft_of_report, is_borrowed, reports_until
@@ -12,7 +13,7 @@ MAX_TEXTS = 5
 def uploaded_texts(scope: ReportScope) -> list[str]:
     """Return the texts of the newest templates that the town wrote itself, newest first."""
     templates = Template.objects.filter(township=scope.town, county=None)
-    return [one.text for one in templates[:MAX_TEXTS] if not is_borrowed(one)]
+    return [text_of_template(one) for one in templates[:MAX_TEXTS] if not is_borrowed(one)]
 
 
 def earlier_drafts(scope: ReportScope, last_year: int) -> list[Draft]:

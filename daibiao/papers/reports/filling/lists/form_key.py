@@ -1,8 +1,8 @@
 """Know a form again when it comes for another period."""
 
 from hashlib import sha256
-from unicodedata import normalize
 
+from daibiao.papers.reports.drafts.cell_links import only_letters
 from daibiao.papers.reports.filling.lists.titles import bare_title
 from daibiao.text.prose.cells import is_blank_cell, is_number
 
@@ -20,7 +20,3 @@ def form_key(text: str) -> str:
     words = [title for title in titles if not {"：", ":"} & {*title}]
     words += (cell for row in rows for cell in row if not is_number(cell))
     return sha256(only_letters("".join(words)).encode()).hexdigest()[:KEY_CHARS]
-
-
-def only_letters(words: str) -> str:
-    return "".join(sign for sign in normalize("NFKC", words) if sign.isalpha())

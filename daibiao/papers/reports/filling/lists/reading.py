@@ -7,8 +7,9 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.drafts.draft import DraftInset, Paragraph
-from daibiao.papers.reports.drafts.list_rows import join_cells
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Draft, DraftInset, Paragraph
+from daibiao.papers.reports.drafts.list_rows import join_cells, with_blanked_rows
 from daibiao.papers.reports.facts.own_columns import only_offered_columns
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
@@ -40,7 +41,6 @@ from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
-from daibiao.papers.reports.uploads.structure import SourceStructure
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text
@@ -79,25 +79,25 @@ class FoundList:
 
 @dataclass(frozen=True)
 class FormLists:
-    """A form's lists, and its `text` and `structure` with their rows blanked, offsets kept.
+    """A form's lists, and its `document` with their rows blanked, offsets kept.
 
     The rest of the form is filled like any template, and does not have to read those rows.
     """
 
-    text: str
-    structure: SourceStructure
+    document: Document
     found: Sequence[FoundList] = ()
 
 
-def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Author) -> FormLists:
+def read_lists(document: Document, scope: ReportScope, by: Author) -> FormLists:
     """Find the tables of a form that list records; none for a county's or one event's paper."""
     town, found, pages = scope.town, list[FoundList](), list[ListShape]()
     if town is None or scope.is_of_event:
-        return FormLists(text, structure)
-    joins = {one.at: one.joins for one in structure.held if one.joins}
+        return FormLists(document)
+    draft, text = document.draft, document.draft.text
+    joins = {at: inset.joins for at, inset in draft.insets if inset.joins}
     for given in find_list_shapes(text):
         shape, label = without_side_label(given, joins)
-        own_rows = [*_own_rows(shape, text, joins)]
+        own_rows = [*_own_rows(shape, draft, joins)]
         if pages and label == found[-1].settings.side_label and continues(shape, pages[-1], text):
             found[-1] = found[-1].with_page(shape, own_rows)
         elif settings := _ShapeReader(shape, text, scope, town, by).settings(label):
@@ -110,12 +110,9 @@ def read_lists(text: str, structure: SourceStructure, scope: ReportScope, by: Au
         found[-1] = replace(found[-1], settings=noted)
         pages.append(shape)
     for shape in pages:
-        lines = text[shape.start : shape.end].split("\n")
-        emptied = "\n".join(" " * len(line) for line in lines)
-        text = text[: shape.start] + emptied + text[shape.end :]
-        held = (one for one in structure.held if not shape.start <= one.at <= shape.end)
-        structure = replace(structure, held=tuple(held))
-    return FormLists(text, structure, found)
+        rows = range(draft.paragraph_at(shape.start), draft.paragraph_at(shape.end) + 1)
+        draft = with_blanked_rows(draft, rows)
+    return FormLists(replace(document, draft=draft), found)
 
 
 def heading_reader(
@@ -283,8 +280,8 @@ def _joins_in(row: Row, joins: Mapping[int, str]) -> dict[int, str]:
     return {at: joins[cell.start] for at, cell in enumerate(row) if cell.start in joins}
 
 
-def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator[Paragraph]:
-    tidy = tidy_text(text)
+def _own_rows(shape: ListShape, draft: Draft, joins: Mapping[int, str]) -> Iterator[Paragraph]:
+    tidy = tidy_text(draft.text)
     numbered = (row for row in shape.spare_below if any(cell.text.strip("_") for cell in row))
     for row in filter(None, (*(shape.rows if shape.is_typed else ()), *numbered, shape.total)):
         merged = _joins_in(row, joins)
@@ -292,7 +289,8 @@ def _own_rows(shape: ListShape, text: str, joins: Mapping[int, str]) -> Iterator
         words = [tidy.text[start:end] for start, end in spans]
         if row is shape.total:  # Word shows 0 for the =SUM(ABOVE) of an empty list
             words = [BLANK if _ZERO.fullmatch(cell) else cell for cell in words]
-        yield join_cells(
+        cells = (
             (DraftInset(joins=merged[at]) if at in merged else cell,)
             for at, cell in enumerate(words)
         )
+        yield join_cells(cells, draft.paragraphs[draft.paragraph_at(row[0].start)].origin)

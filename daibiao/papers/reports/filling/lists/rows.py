@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from hashlib import sha256
 from itertools import accumulate, pairwise
+from typing import NamedTuple
 
 from daibiao.core.places.models import Township
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph, chip
@@ -34,10 +35,18 @@ from daibiao.papers.reports.filling.lists.settings import (
 )
 from daibiao.papers.reports.filling.lists.totals import with_totals
 from daibiao.text.documents.blanks import BLANK, is_spare_row
+from daibiao.text.documents.parsed_document import Origin
 from daibiao.text.prose.cells import is_blank_cell
 
 Row = list[CellPieces]
-Pair = tuple[ListedRecord | None, Row]
+
+
+class OldRow(NamedTuple):
+    """A row's cells as they stand, its record, and its origin if the form prints the row."""
+
+    record: ListedRecord | None
+    cells: Row
+    origin: Origin | None = None
 
 
 @dataclass(frozen=True)
@@ -108,7 +117,7 @@ class _ListWriter:
         pairs, not_found = (self._typed if settings.name_column is not None else self._selected)(
             old
         )
-        records = [record for record, _ in pairs if record]
+        records = [one.record for one in pairs if one.record]
         listed = self.cells.in_order() if self._selects_rows else records
         fresh = self._fresh_cells(listed)
         paper = self.cells.scope.period, self.cells.scope.subject
@@ -117,7 +126,8 @@ class _ListWriter:
         ).hexdigest()
         if digest != settings.digest:
             rows = self._with_open_places([*self._merged(pairs, fresh)], pairs)
-            draft, pages = self._with_rows(draft, pages, rows)
+            origins = [None] * (len(rows) - len(pairs)) + [one.origin for one in pairs]
+            draft, pages = self._with_rows(draft, pages, rows, origins)
             codes = tuple(row_code(one.key) for one in listed) if self._selects_rows else ()
             counted = (at for at, link in enumerate(settings.links) if link.startswith(FIGURE))
             settings = settings.changed(digest=digest, listed=codes, counted=tuple(counted))
@@ -125,14 +135,19 @@ class _ListWriter:
         return draft, WrittenList(settings, self.cells, pages, records, not_found)
 
     def _with_rows(
-        self, draft: Draft, pages: Sequence[ListPage], rows: Sequence[Row]
+        self,
+        draft: Draft,
+        pages: Sequence[ListPage],
+        rows: Sequence[Row],
+        origins: Sequence[Origin | None],
     ) -> tuple[Draft, list[ListPage]]:
         """Return the draft with the rows spread over the pages; the last takes all that remain."""
         bounds = [*accumulate(self.settings.page_rows[: len(pages) - 1], initial=0), len(rows)]
         written, shift = [], 0
         for page, (first, end) in zip(pages, pairwise(bounds), strict=True):
             own, start = self._with_side_label(rows[first:end]), page.rows.start + shift
-            draft = draft.spliced(start, start + len(page.rows), map(join_cells, own))
+            joined = map(join_cells, own, [*origins[first:end], None], strict=False)
+            draft = draft.spliced(start, start + len(page.rows), joined)
             written.append(ListPage(page.header + shift, range(start, start + len(own))))
             shift += len(own) - len(page.rows)
         return draft, written
@@ -156,7 +171,7 @@ class _ListWriter:
             cells[0] = ()
         return cells + [()] * (len(self.settings.links) - len(cells))
 
-    def _typed(self, old: Sequence[Paragraph]) -> tuple[list[Pair], dict[int, str]]:
+    def _typed(self, old: Sequence[Paragraph]) -> tuple[list[OldRow], dict[int, str]]:
         """Return each row with the record that it names, and the names that are no record's."""
         rows = [*map(self._cells_of, old)]
         names = [cell_text(row[self.settings.name_column or 0]) for row in rows]
@@ -164,18 +179,18 @@ class _ListWriter:
         unknown = {
             at: one for at, one in enumerate(names) if is_written((one,)) and not records[at]
         }
-        return [*zip(records, rows, strict=True)], unknown
+        return [*map(OldRow, records, rows, (row.origin for row in old), strict=True)], unknown
 
-    def _selected(self, old: Sequence[Paragraph]) -> tuple[list[Pair], dict[int, str]]:
-        """Return (record, old cells) for each undeleted record, then hand-added rows; and {}."""
+    def _selected(self, old: Sequence[Paragraph]) -> tuple[list[OldRow], dict[int, str]]:
+        """Return the row of each undeleted record, then hand-added rows; and {}."""
         present = {code: row for row in old if (code := code_of_row(row))}
         deleted = {*self.settings.listed} - present.keys() if present else set()
         records = self.cells.in_order() if self.settings.is_settled else []
         kept = (one for one in records if row_code(one.key) not in deleted)
-        own = (self._cells_of(row) for row in old if not code_of_row(row))
+        own = (OldRow(None, self._cells_of(row), row.origin) for row in old if not code_of_row(row))
         return [
-            *((one, self._cells_of(present.get(row_code(one.key)))) for one in kept),
-            *((None, row) for row in own if not is_spare_row([*map(cell_text, row)])),
+            *(OldRow(one, self._cells_of(present.get(row_code(one.key)))) for one in kept),
+            *(row for row in own if not is_spare_row([*map(cell_text, row.cells)])),
         ], {}
 
     def _fresh_cells(self, records: Sequence[ListedRecord]) -> dict[int, Row]:
@@ -185,8 +200,8 @@ class _ListWriter:
         ]
         return {one.key: [column[at] for column in columns] for at, one in enumerate(records)}
 
-    def _merged(self, pairs: Sequence[Pair], fresh: dict[int, Row]) -> Iterator[Row]:
-        for number, (record, old) in enumerate(pairs, 1):
+    def _merged(self, pairs: Sequence[OldRow], fresh: dict[int, Row]) -> Iterator[Row]:
+        for number, (record, old, _) in enumerate(pairs, 1):
             row, is_spare = [*old], is_spare_row([*map(cell_text, old)])
             for at, link in enumerate(self.settings.links):
                 if at in self.settings.merged and not is_written(old[at]):
@@ -207,13 +222,13 @@ class _ListWriter:
                     row[at] = serial if is_serial else fresh[record.key][at]
             yield row
 
-    def _with_open_places(self, rows: list[Row], pairs: Sequence[Pair]) -> list[Row]:
+    def _with_open_places(self, rows: list[Row], pairs: Sequence[OldRow]) -> list[Row]:
         """Return the rows with a blank in each unlinked column, or one for an unconfirmed list."""
         links = self.settings.links
         if not self.settings.is_settled:
             first = next((at for at, link in enumerate(links) if link not in {SERIAL, NOTHING}), 0)
             return [[(BLANK,) if at == first else () for at in range(len(links))], *rows]
-        listed = [row for row, (record, _) in zip(rows, pairs, strict=True) if record]
+        listed = [row for row, old in zip(rows, pairs, strict=True) if old.record]
         for at in self.settings.open_columns:
             if listed and not any(row[at] for row in listed):
                 listed[0][at] = (BLANK,)

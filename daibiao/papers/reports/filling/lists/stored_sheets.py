@@ -11,9 +11,10 @@ from daibiao.lib.cell_names import cell_name
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.drafts.chip_values import number_of
-from daibiao.papers.reports.drafts.conversion import draft_as_written
 from daibiao.papers.reports.drafts.draft import Draft, Piece, chip
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.editing.storage import UndoableAction, revise
 from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -22,7 +23,6 @@ from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import load_context
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign, unfilled_offices
 from daibiao.papers.reports.reader.tables.time_headings import period_of_form
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.text.documents.reader_xlsx import workbook_lines
 
@@ -37,14 +37,14 @@ def read_stored_sheet(report: Report) -> None:
     """
     try:
         package = read_word_file(report) if report.sheet_cells else None
-        upload = read_template(package) if package else None
+        upload = parse_file(package) if package else None
     except Refused:
         return
     if package is None or upload is None:
         return
     if not report.sheet_cells["typed"]:
         _take_period_of_title(report, upload.text)
-    draft = draft_as_written(upload.text, upload.carried, str)
+    draft = as_written(upload.document)
     alignment = Alignment(upload.text, draft.text)
     spans = {address: alignment.span(*span) for address, span in _cell_spans(package)}
     filled = sorted(_fillings(report, spans, draft), key=lambda one: one[0], reverse=True)

@@ -76,7 +76,7 @@ def _total_row(old: Paragraph, rows: Sequence[Sequence[str]], cells: ListCells) 
         rate = rate_words(cell_text(total[part]), cell_text(total[whole]), settings.heading(at))
         if rate and at in free:
             total[at] = (chip(LIST_TOTAL, rate),)
-    return join_cells(total)
+    return join_cells(total, old.origin)
 
 
 def _unknown_total(at: int, cells: ListCells) -> CellPieces:

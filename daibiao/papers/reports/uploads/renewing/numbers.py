@@ -21,10 +21,6 @@ from daibiao.papers.reports.uploads.renewing.comparisons import (
 )
 from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
-from daibiao.papers.reports.uploads.renewing.prior_bindings import (
-    PriorBindings,
-    apply_prior_bindings,
-)
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.standing_rules import is_standing_rule
 from daibiao.papers.reports.values import (
@@ -73,13 +69,11 @@ def _is_repeated(binding: NumberBinding, reference: re.Match[str]) -> bool:
 
 
 def bindings_of(
-    template: str, context: ReportContext, settled: PriorBindings
+    template: str, context: ReportContext, read: Sequence[NumberBinding] | None = None
 ) -> tuple[NumberBinding, ...]:
-    """Return each number and blank with the figure it counts; users' earlier choices win."""
-    bindings = context.figures_in(template)
-    checked = [
-        *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), context)
-    ]
+    """Return each number and blank with the figure it counts; `read` replaces the reader's."""
+    bindings = context.figures_in(template) if read is None else read
+    checked = [*_reject_doubted(template, bindings, context)]
     checked = [_between_readings(binding, context) for binding in checked]
     quantities = [b for b in checked if b.figure or not counts_nothing(template, b)]
     return (*quantities, *bind_repeats(template, checked))

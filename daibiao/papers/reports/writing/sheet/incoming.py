@@ -43,7 +43,7 @@ _MARK = lazy_re(
 )
 _RANGE = lazy_re(r"(\d+)(?: ?[~—–-] ?[A-Za-z]?(\d+))?")
 _SPACE_AT_NUMBER = lazy_re(r"(?<=[^\x00-\xff])[ \xa0](?=\d)|(?<=[\d%])[ \xa0](?=[^\x00-\xff]|%)")
-_TOKEN_SIGNS = str.maketrans("【】", "［］")
+_BRACKETS = str.maketrans("【】", "［］")
 HEAD_KINDS = frozenset({"title", "subtitle", "addressee"})
 FOOT_KINDS = frozenset({"issuer", "issued_on", "postscript"})
 _STOPS = ("。", "！", "？", "”", "）", "!", "?")
@@ -131,7 +131,7 @@ def cited_facts(
 def bare_words(text: str) -> str:
     """Return a paragraph without markup, marks and spaces, to compare it with a returned copy."""
     words = _MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
-    return "".join(words.translate(_TOKEN_SIGNS).split())
+    return "".join(words.translate(_BRACKETS).split())
 
 
 def cites_facts(text: str) -> bool:
@@ -145,10 +145,8 @@ def without_citations(text: str, *, unless_in: str = "") -> str:
 
 
 def without_marks(words: str) -> str:
-    """Return a line without markup, citation marks, review marks and the editor's 【#】 syntax."""
-    bare = without_citations(without_markup(words))
-    bare = MARKS.sub("", bare)
-    return bare.translate(_TOKEN_SIGNS) if "#" in bare else bare
+    """Return a line without markup, citation marks and review marks."""
+    return MARKS.sub("", without_citations(without_markup(words)))
 
 
 def _lines(answer: str) -> list[list[_Sentence]]:
@@ -192,10 +190,9 @@ def _sentences(line: str, previous: _Sentence | None) -> list[_Sentence]:
         text = (text + line[at : match.start()]).rstrip()
         marks.append((len(text), match[1] or match[2] or match[3]))
         at = match.end() + len(line[match.end() :]) - len(line[match.end() :].lstrip())
-    # 【…#…】 would come back from the editor as a chip or a picture.
     text += line[at:]
-    if "#" in text or not MARKS.search(text):
-        text = text.translate(_TOKEN_SIGNS)
+    if not MARKS.search(text):
+        text = text.translate(_BRACKETS)
     sentences = [_Sentence(str(pieces[0])) for pieces in split_sentences([text])]
     for offset, inside in marks:
         if owner := _sentence_at(sentences, offset) or previous:

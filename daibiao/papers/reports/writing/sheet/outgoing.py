@@ -12,7 +12,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.name_finder import Span, replace_spans
 from daibiao.lib.private_matters import is_private_matter
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text, read_line
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, piece_text
 from daibiao.papers.reports.drafts.list_rows import LIST_TOTAL, is_list_code
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import chips_of, plain_text, sentences_of
@@ -281,7 +281,7 @@ class OutgoingFilter:
     def _held(self) -> RepeatFinder:
         held = held_texts(self.book)
         # A sentence that was reworded has lost its chips. The one that it replaced is kept.
-        originals = (read_line(n.text) for n in self._notes if n.kind == NoteKind.ORIGINAL)
+        originals = (n.pieces for n in self._notes if n.kind == NoteKind.ORIGINAL)
         chips = [chip for pieces in originals for chip in chips_of(pieces)]
         for chip in (*chips, *(placed.chip for placed in self._draft.chips)):
             held.add((chip.text[start:end] for start, end in self._held_of_chip(chip)), QUOTATION)

@@ -90,7 +90,8 @@ def _earlier_texts(scope: ReportScope) -> Iterator[tuple[str, int | None]]:
     templates = Template.objects.filter(township=town)
     if town.county_id:
         templates |= Template.objects.filter(county=town.county_id)
-    yield from ((text, None) for text in templates.values_list("text", flat=True))
+    for tree in templates.values_list("document", flat=True).iterator():
+        yield load_document(tree).draft.text, None
     reports = Report.objects.filter(township=town, book="", year__lte=scope.year).order_by("-pk")
     for tree, year in reports.values_list("document", "year").iterator():
         yield load_document(tree).draft.text, year

@@ -9,9 +9,9 @@ from daibiao.core.files.queries import files_of
 from daibiao.core.files.tests.samples import a_photo
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import LocalValue, Township
+from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.export.templates import save_county_template
 from daibiao.papers.reports.models import Report, Template
-from daibiao.papers.reports.uploads.reader import UploadedReport
 from daibiao.records.homes.models import HomeStandard
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import OPERATOR, a_county, a_township, an_account
@@ -138,7 +138,8 @@ def test_a_replaced_template_drops_its_old_picture(db: None) -> None:
     county = a_county()
     for colour in ("teal", "red"):
         past = UploadedReport(
-            "培训XX场次。", pictures={colour: normalize_picture(a_photo(colour=colour))}
+            plain_document("培训XX场次。"),
+            pictures={colour: normalize_picture(a_photo(colour=colour))},
         )
         template = save_county_template(county=county, name="小结", past=past, by=OPERATOR)
     assert [file.brought for file in files_of(template)] == ["red"]

@@ -12,7 +12,9 @@ from daibiao.core.registers.actions import save
 from daibiao.papers.reports.actions import TargetGone, take_back
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, apply_changes, compare_file
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report, Template
@@ -166,7 +168,9 @@ def test_the_first_of_the_papers_for_each_follows_like_the_others(
 def test_a_file_is_not_dropped_for_a_saved_template(
     clerk: Client, town: Township, name: str
 ) -> None:
-    saved = Template.objects.create(township=town, name="旧的", text=f"{TITLE}代表XX名。")
+    saved = Template.objects.create(
+        township=town, name="旧的", document=dump_document(plain_document(f"{TITLE}代表XX名。"))
+    )
     sent = {"source": saved.pk, "file": SimpleUploadedFile(name, "总结".encode())}
     assert "请只留一样" in clerk.post("/report/new/?year=2025", sent).text
     assert not Report.objects.exists()

@@ -14,8 +14,8 @@ from django.test import Client
 from daibiao.core.people.models import Person, Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.tests.small_town import recorded_town, town
-from daibiao.papers.reports.uploads.reader import read_template
 from daibiao.records.matters.models import Opinion, Suggestion
 from tests.support.builders import OPERATOR, an_account
 from tests.support.county_forms import ENDINGS, build_form, rows_in, spare_rows
@@ -107,8 +107,8 @@ def test_a_signed_list_withholds_what_became_confidential_and_can_be_corrected(
         shown = other.client.get(page.url + path).text
         assert (PRIVATE in shown, "（已保密）" in shown, "路灯不亮" in shown) == (False, True, True)
     for path in ("", "editions/1/"):
-        assert "（已保密）" in read_template(exported(other, ending, path)).text
-    assert PRIVATE in read_template(exported(page, ending, "editions/1/")).text
+        assert "（已保密）" in parse_file(exported(other, ending, path)).text
+    assert PRIVATE in parse_file(exported(page, ending, "editions/1/")).text
 
     (changed,) = page.todos
     assert changed.message == "表里的记录多了1条，改了1条"
@@ -164,7 +164,7 @@ def test_a_form_that_leaves_its_quarter_blank_asks_for_it(clerk: Client) -> None
     for span, name in (("q1", "一"), ("q3", "三")):
         sent = {"version": page.report.version, "span": span, "subject": "town"}
         assert clerk.post(f"{page.url}scope/", sent).status_code == 302
-        assert read_template(exported(page)).text.startswith(f"2025年第{name}季度")
+        assert parse_file(exported(page)).text.startswith(f"2025年第{name}季度")
         assert page.text[-1].isdecimal()
 
 

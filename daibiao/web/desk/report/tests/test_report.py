@@ -149,9 +149,12 @@ def test_conflicting_save_shows_both_texts(clerk: Client, report: Report) -> Non
 
 
 def test_a_text_that_cannot_be_stored_is_given_back(clerk: Client, report: Report) -> None:
-    answer = clerk.post(at(report, "text/"), {"version": 1, "text": "培训【1#nix.nix】场。"})
+    answer = clerk.post(
+        at(report, "text/"),
+        {"version": 1, "draft": sent_lines([["body", "培训【1#nix.nix】场。"]])},
+    )
     assert answer.status_code == 422
-    assert "【1#nix.nix】" in answer.content.decode()
+    assert "培训1场。</textarea>" in answer.content.decode()
     status, reply = save(clerk, 1, [], report)
     assert status == 422
     assert "撤销" in reply["why"]  # type: ignore[index]

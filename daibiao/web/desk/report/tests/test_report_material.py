@@ -8,6 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.models import RecordNote, Report, StatedFact
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.tests.cited_town import answered
@@ -229,7 +230,7 @@ def test_an_uploaded_report_proposes_its_goal_and_asks_about_its_practice(
     clerk: Client, town: Township
 ) -> None:
     words = "青山镇2024年总结\n紧扣“果畜强镇”目标履职。创新开展“板凳议事会”，5月12日召开3场。"
-    report = drafted(town, "", words=words)
+    report = drafted(town, "", template=plain_document(words))
     paper = PaperPage(clerk, report)
     assert any("“板凳议事会”今年还在做吗" in paper.card(item).text for item in paper.todos)
     page = clerk.get(f"/report/material/?report={report.pk}").text

@@ -22,7 +22,9 @@ from daibiao.text.documents.reader import parse_document
 from daibiao.web.tests.past_reports import a_photo, last_years_report
 from daibiao.web.tests.reporting import TIMES
 from tests.support.builders import a_township, an_account
+from tests.support.editor_json import sent_lines
 from tests.support.paper_page import PaperPage
+from tests.support.token_lines import token
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 IMAGE = re.compile(r'<img src="([^"]+)" width="\d+" alt="图片">')
@@ -41,8 +43,10 @@ def report(clerk: Client) -> Report:
 
 
 def pictures_in(clerk: Client, report: Report) -> list[tuple[str, str]]:
-    """Return each picture's token in the text box, and its address on the page."""
-    tokens = re.findall("【图片#[^】]+】", clerk.get(f"/report/{report.pk}/text/").context["lines"])
+    """Return each picture's token, and its address on the page."""
+    tokens = [
+        token(one) for _, one in draft_of_report(Report.objects.get(pk=report.pk)).insets if one.key
+    ]
     return [*zip(tokens, IMAGE.findall(clerk.get(f"/report/{report.pk}/").text), strict=True)]
 
 
@@ -111,13 +115,13 @@ def test_each_picture_can_be_kept_or_removed(clerk: Client, report: Report) -> N
 
 
 def test_a_picture_of_another_report_is_not_taken_in(clerk: Client, report: Report) -> None:
-    (token, _), *_ = pictures_in(clerk, report)
-    other = token.replace(token[5:9], "0000")
-    sent = {"version": report.version, "text": f"青山镇2025年报告\n{token}\n{other}"}
+    (own, _), *_ = pictures_in(clerk, report)
+    lines = [["title", "青山镇2025年报告"], ["body", own], ["body", own.replace(own[5:9], "0000")]]
+    sent = {"version": report.version, "draft": sent_lines(lines)}
     answer = clerk.post(f"/report/{report.pk}/text/", sent)
     assert "不在这份报告里" in answer.content.decode()
-    clerk.post(f"/report/{report.pk}/text/", sent | {"text": f"青山镇2025年报告\n{token}"})
-    assert [picture_token for picture_token, _ in pictures_in(clerk, report)] == [token]
+    clerk.post(f"/report/{report.pk}/text/", sent | {"draft": sent_lines(lines[:2])})
+    assert [picture_token for picture_token, _ in pictures_in(clerk, report)] == [own]
 
 
 def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, report: Report) -> None:
@@ -136,7 +140,7 @@ def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, repo
     assert "换一张" in page
     assert "不是照片" in send(instead=old[0], photo=SimpleUploadedFile("新.jpg", b"x"))
     assert f"?instead={old[0]}" not in send(instead=old[0])
-    shown = [token for token, _ in pictures_in(clerk, report)]
+    shown = [one for one, _ in pictures_in(clerk, report)]
     assert shown[0].endswith("/90】")
     assert old[0] not in shown[0]
     send(words="图2　视察现场")

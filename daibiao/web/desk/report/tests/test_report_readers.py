@@ -6,9 +6,9 @@ import pytest
 
 from daibiao.core.people.models import Identity, Role
 from daibiao.core.registers.row_creation import record
+from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.signing.approval import add_remark
 from daibiao.papers.reports.tests.drafting import an_inspection, drafted
-from daibiao.papers.reports.uploads.reader import read_uploaded_report
 from daibiao.records.households.models import Household
 from daibiao.records.matters.models import Opinion
 from daibiao.records.supervision.models import FollowUp
@@ -54,7 +54,7 @@ def test_the_county_reads_no_remarks_and_gets_its_own_text_back(roles: Roles) ->
     assert county.get(f"/report/{report.pk}/read/").status_code == 403
     sent = {"source": "file", "text": f"全年接待{SPEAKER}（{PHONE}）等群众3人次。"}
     file = county.post("/report/new/", sent).getvalue()
-    assert f"全年接待{SPEAKER}（" in read_uploaded_report(file).text
+    assert f"全年接待{SPEAKER}（" in parse_file(file, with_blanks=False).text
 
 
 def test_sending_for_approval_names_the_reader_and_only_that_draft_waits(roles: Roles) -> None:

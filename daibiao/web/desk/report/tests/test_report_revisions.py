@@ -17,7 +17,7 @@ from daibiao.core.places.models import Township
 from daibiao.ops.commands import doctor
 from daibiao.papers.reports.actions import add_chart, save_text
 from daibiao.papers.reports.assistant.revisions.order import POLISH
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import CitableRecord, ReportFacts
 from daibiao.papers.reports.models import Report, Template
@@ -27,6 +27,7 @@ from daibiao.papers.reports.tests.drafting import an_inspection, drafted, index_
 from daibiao.papers.reports.tests.word_files import edited_in_word
 from tests.support.builders import OPERATOR, some_opinions
 from tests.support.chat_server import ChatServer, Reply, error_reply
+from tests.support.token_lines import read_line
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -16,7 +16,7 @@ from daibiao.office.importing.models import ImportBatch
 from daibiao.office.importing.models.unwritten import LeftBook
 from daibiao.papers.reports.actions import heed_finding, save_text, settle_notes
 from daibiao.papers.reports.assistant.revisions.placeholders import tag_of
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, read_line
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
@@ -44,6 +44,7 @@ from daibiao.records.matters.models import Letter, Suggestion
 from daibiao.records.supervision.models import LivelihoodProject
 from tests.support.builders import OPERATOR, a_deputy, a_home, a_session, a_township, some_opinions
 from tests.support.paper_page import PaperPage
+from tests.support.token_lines import read_line
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -9,6 +9,8 @@ from django.test import Client
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.models import Report, Template
 from daibiao.papers.reports.queries import draft_of_report, review_of
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
@@ -48,7 +50,9 @@ def test_last_years_file_becomes_this_years_report_and_is_kept(clerk: Client) ->
 
 
 def test_a_kept_report_and_the_built_in_form_are_starts_too(clerk: Client, town: Township) -> None:
-    template = Template.objects.create(township=town, name="往年", text=PAST)
+    template = Template.objects.create(
+        township=town, name="往年", document=dump_document(plain_document(PAST))
+    )
     for source in (template.pk, "summary", "blank"):
         clerk.post("/report/new/", {"source": source, **TIMES})
     names = list(Report.objects.order_by("pk").values_list("name", flat=True))
@@ -133,7 +137,9 @@ def test_invalid_report_source_is_refused_with_a_reason(
 
 def test_a_kept_report_of_another_town_is_no_start(clerk: Client) -> None:
     other = a_township("bieshan", "别山镇")
-    theirs = Template.objects.create(township=other, name="别山", text=PAST)
+    theirs = Template.objects.create(
+        township=other, name="别山", document=dump_document(plain_document(PAST))
+    )
     assert clerk.post("/report/new/", {"source": theirs.pk, **TIMES}).status_code == 422
 
 

@@ -15,6 +15,8 @@ from daibiao.papers.binder.evidence import Scope, gather_evidence
 from daibiao.papers.binder.output import write_volume
 from daibiao.papers.binder.queries import items_in_force
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph, chip
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.models import RecordNote, Report, Template
 from daibiao.records.events.models import Event
 from daibiao.text.prose.name_tagger import names
@@ -166,7 +168,12 @@ def test_the_volumes_page_tells_of_an_item_with_no_sentence_left(clerk: Client) 
 
 
 def test_last_years_report_goes_through_the_same_gate(clerk: Client, town: Township) -> None:
-    page = request_page(clerk, Template.objects.create(township=town, name="报告", text=PAST).pk)
+    page = request_page(
+        clerk,
+        Template.objects.create(
+            township=town, name="报告", document=dump_document(plain_document(PAST))
+        ).pk,
+    )
     assert "盯住水和路" not in clerk.get(page).context["outgoing"]
     facts, _, past = save(clerk, page).partition("【去年（2025年）的报告")
     assert [one for one in ("盯住水和路", "村民孟某某", "办下去") if one not in past] == []

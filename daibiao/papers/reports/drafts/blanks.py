@@ -1,27 +1,31 @@
-"""Take a filled paper apart into its template and the list of its blanks."""
+"""What a paper's fields say of its template: its blanks, and the values that it had."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.drafts.chip_values import number_of
-from daibiao.papers.reports.drafts.conversion import NAME_FIGURES
-from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, chip, merge_text
+from daibiao.lib.numerals import NUMERAL
+from daibiao.lib.word_changes import find_changes
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import MARKS, Chip, Draft, Piece, merge_text
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.list_rows import is_list_code
-from daibiao.papers.reports.drafts.review import OpenPlace, open_places
-from daibiao.papers.reports.drafts.template_places import blank_for, replaced_values
+from daibiao.papers.reports.drafts.review import OpenPlace
 from daibiao.papers.reports.reader.tables.form_cells import FormSlot, form_cells
-from daibiao.papers.reports.uploads.renewing.numbers import is_doubtful_zero
-from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
+from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 from daibiao.papers.reports.values import with_typed_number
 
 # What the clerk can say of a blank. A column's or a figure's name follows its prefix.
 FOR_ONE, FOR_ALL, COLUMN, FIGURE = "one", "all", "column:", "figure:"
-_SEAL = lazy_re("盖章|公章|签[字名章]")
-_DATE_PART = lazy_re(r"[^\w]*_*[Xx×]*\s*[年月日]")
 _STAND_IN = "9"
+# Only numbers and days are remembered, so that no name is kept beside the text.
+_VALUE = lazy_re(rf"(?=.*[\d{NUMERAL}])[\d{NUMERAL}.%％万亿余多约近第届次年月日]{{1,16}}")
+_MARK = lazy_re(r"[_＿xXｘＸ×]+")
+_ABOUT = ("余", "多")
+BLANK = "XX"
+NAME_FIGURES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -90,7 +94,8 @@ class TemplateBlanks:
     @cached_property
     def draft(self) -> Draft:
         """The template: the paper with every blank empty."""
-        return self.paper.changed_all((one.start, one.end, (one.mark,)) for one in self.blanks)
+        edits = (Edit(one.start, one.end, (one.mark,)) for one in self.blanks)
+        return apply_edits(Document(self.paper), edits).draft
 
     @cached_property
     def cells(self) -> dict[TemplateBlank, FormSlot]:
@@ -146,34 +151,38 @@ def _is_common(text: str, start: int, end: int, mark: str) -> bool:
     return text[start:end] != mark and (is_year or text.startswith("届", end))
 
 
-def places_of_template(template: str, paper: Draft) -> list[TemplatePlace]:
-    """Return the spans of a new paper's blanks and replaced values, to store with it.
-
-    Last year's number marked 【待核】 does not count as a blank.
-    """
-    blanks = [one for one in open_places(paper) if not MARKS.match(paper.text, one.end)]
-    left = _left_to_others(paper.text, blanks)
-    return [
-        *replaced_values(template, paper.text),
-        *(TemplatePlace(one.start, one.end, blank=one.text) for one in blanks),
-        *(TemplatePlace(one.start, one.end, is_left=True) for one in left),
-    ]
-
-
-def _left_to_others(text: str, blanks: Sequence[OpenPlace]) -> Iterator[OpenPlace]:
-    """Yield the blanks that stay empty: in spare rows, or a date beside a seal or signature."""
-    spare = {cell.start for table in form_cells(text) for cell in table if cell.is_spare}
-    for blank in blanks:
-        before = text[: blank.start].rpartition("\n")[2].rpartition("\t")[2].rpartition("。")[2]
-        is_date = blank.text.endswith(("月", "日")) or _DATE_PART.match(text, blank.end)
-        if blank.start in spare or (is_date and _SEAL.search(before)):
-            yield blank
+def places_filled(old: str, new: str) -> Iterator[TemplatePlace]:
+    """Yield the spans of a value `new` where the words that it replaces had a number or a blank."""
+    for start, end, new_start, new_end in find_changes(old, new):
+        before, now = old[start:end], MARKS.sub("", new[new_start:new_end])
+        if _VALUE.fullmatch(before):
+            if now and before != now:
+                yield TemplatePlace(new_start, new_end, before)
+        elif before.endswith(_ABOUT) and _VALUE.fullmatch(now):
+            yield TemplatePlace(new_start, new_end, blank=BLANK + before[-1])
+        elif _MARK.fullmatch(before) and now:
+            yield TemplatePlace(new_start, new_end, blank=before)
 
 
-def counted_chip(code: str, per: str, context: ReportContext) -> Chip | None:
-    """Return a figure's value; None where it is unknown, or known only as a lower bound."""
-    counted = context.values.get(code)
-    if counted is None or counted.unfilled or is_doubtful_zero(counted, context.values):
-        return None
-    words = number_of(code, per, context)
-    return chip(code, words, per) if words else None
+def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
+    """Return the blank to put back at `start:end`: the template's, or XX with its 多 or 余."""
+    there = [one.blank or one.before for one in places if one.start < end and start < one.end]
+    if marks := [words for words in there if _MARK.fullmatch(words)]:
+        return marks[0]
+    about = next((sign for words in there for sign in words if sign in _ABOUT), "")
+    return BLANK if text.startswith(_ABOUT, end) else BLANK + about
+
+
+def remembered(start: int, words: str) -> list[TemplatePlace]:
+    """Return a span that records the number with which `words` begin; [] if there is none."""
+    value = _VALUE.match(words)
+    return [TemplatePlace(start, start + value.end(), value[0])] if value else []
+
+
+def earlier_words(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
+    """Return `start:end` of the text with the template's numbers back in their places."""
+    words, done = "", start
+    for place in sorted(places):
+        if place.before and done <= place.start and place.end <= end:
+            words, done = words + text[done : place.start] + place.before, place.end
+    return words + text[done:end]

@@ -7,20 +7,23 @@ is added but numbers, names, the year, and the mark of what nobody has counted.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
-from functools import cached_property
+from itertools import groupby
 
+from daibiao.figures.codes import AS
 from daibiao.lib.date_tokens import parse_numeral
+from daibiao.lib.periods import Period
+from daibiao.papers.reports.drafts.blanks import NAME_FIGURES, places_filled
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import RECORD_PREFIX, Draft, Piece, chip, chip_and_unit
+from daibiao.papers.reports.drafts.edits import Edit, EditedDocument, without_overlaps
+from daibiao.papers.reports.drafts.from_earlier import with_chosen_figures, word_edits
+from daibiao.papers.reports.drafts.sentences import plain_text
+from daibiao.papers.reports.drafts.tidying import tidied, trimmed, with_kinds
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
 from daibiao.papers.reports.uploads.renewing.captions import caption_edits
 from daibiao.papers.reports.uploads.renewing.cleanup import cleaning_edits, is_cleaned
-from daibiao.papers.reports.uploads.renewing.edits import (
-    UNCHECKED,
-    EditedText,
-    TextEdit,
-    apply_edits,
-    mask_edited,
-)
+from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.front_matter import opening_edits
 from daibiao.papers.reports.uploads.renewing.last_years import (
     MARK,
@@ -31,12 +34,7 @@ from daibiao.papers.reports.uploads.renewing.last_years import (
 )
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
-from daibiao.papers.reports.uploads.renewing.prior_bindings import (
-    NO_PRIOR_BINDINGS,
-    ChosenFigure,
-    PriorBindings,
-    word_edits,
-)
+from daibiao.papers.reports.uploads.renewing.period_words import is_same_part_of_year, time_edits
 from daibiao.papers.reports.uploads.renewing.redundant_findings import drop_redundant_findings
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.rough_shares import rough_share_edits
@@ -56,14 +54,12 @@ from daibiao.papers.reports.uploads.renewing.years import (
     title_without_year,
     year_edits,
 )
-from daibiao.text.documents.paper import Paper
-from daibiao.text.documents.text_to_paper import MarkedText, paper_from_text
 from daibiao.text.proofreading.facts import BoundNumber
 from daibiao.text.proofreading.rule import Finding
 from daibiao.text.proofreading.rules.n102_no_evidence import RULE as NO_FIGURE
 from daibiao.text.proofreading.run import find_debris, proofread
 from daibiao.text.prose.document import parse
-from daibiao.text.prose.normalization.tidy import Tidied, tidy_text
+from daibiao.text.prose.normalization.tidy import tidy_text
 from daibiao.text.prose.quantities.blanks import NameBlank, find_name_blanks, with_whole_days
 from daibiao.text.prose.reported_year import SINGLE_YEAR, Basis, title_lines
 
@@ -83,19 +79,29 @@ class UnfilledPlace:
 class RenewedText:
     """A past report or template after updating, with its figures, open blanks and findings.
 
-    Offsets are those of `template`; `tidy` maps them to the text as it was given.
+    Their offsets, and those of the `edits` that were made, are in `template`, the tidied text.
+    `edited` leads back to it from the paper, and `tidied` from it to the text as it was given.
     """
 
-    tidy: Tidied
-    edited: EditedText
+    tidied: EditedDocument
+    edited: EditedDocument
+    edits: Sequence[TextEdit]
     bindings: tuple[NumberBinding, ...]
     open: tuple[UnfilledPlace, ...]
     findings: tuple[Finding, ...]
-    is_of_another_time: bool = False
+    tidy_notices: tuple[str, ...]
 
     @property
     def template(self) -> str:
-        return self.tidy.text
+        return self.tidied.text
+
+    @property
+    def document(self) -> Document:
+        return self.edited.document
+
+    @property
+    def draft(self) -> Draft:
+        return self.document.draft
 
     @property
     def text(self) -> str:
@@ -103,25 +109,15 @@ class RenewedText:
 
     @property
     def bound(self) -> tuple[NumberBinding, ...]:
-        filled = {edit.start for edit in _edits(self.edited) if edit.figure and not edit.is_open}
+        filled = {edit.start for edit in self.edits if edit.figure and not edit.is_open}
         filled -= {edit.start for edit in self.filled_without_figure}
         return tuple(b for b in self.bindings if b.figure and b.slot.start in filled)
 
     @property
     def filled_without_figure(self) -> list[TextEdit]:
         """The edits that wrote a column's sum, or a column of somebody's record."""
-        codes = (COLUMN_SUM, "record.")
-        return [edit for edit in _edits(self.edited) if (edit.figure or "").startswith(codes)]
-
-    @cached_property
-    def paper(self) -> Paper:
-        """The official paper, figures and open blanks marked."""
-        marks = [
-            MarkedText(piece.start, piece.end, piece.edit.figure, piece.edit.figure is None)
-            for piece in self.edited.pieces
-            if piece.edit and (piece.edit.figure or piece.edit.is_open or piece.edit.text == MARK)
-        ]
-        return paper_from_text(self.text, marks)
+        codes = (COLUMN_SUM, RECORD_PREFIX)
+        return [edit for edit in self.edits if (edit.figure or "").startswith(codes)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,53 +126,98 @@ class RenewalOptions:
 
     `renews` replaces written years and numbers too; None decides by the look of the text. With
     `is_own_file`, no debris is cleaned out. `labelled` gives the edits of blanks that a label
-    explains, such as 性别, and `chosen` are the figures that its cells had when it was last filled.
+    explains, such as 性别. A paper that was written here has its own and the new one's `periods`,
+    and keeps the kinds of its paragraphs.
     """
 
     renews: bool | None = None
     is_own_file: bool = False
     labelled: Callable[[str], Iterable[TextEdit]] = lambda _: ()
-    chosen: tuple[ChosenFigure, ...] = ()
+    periods: tuple[Period, Period] | None = None
+
+    @property
+    def only_fills(self) -> bool:
+        return self.is_own_file and self.renews is False
+
+    @property
+    def is_of_another_time(self) -> bool:
+        """Whether its events are past even within the same year, as last quarter's are."""
+        return self.periods is not None and not is_same_part_of_year(*self.periods)
 
 
 ANY_TEXT = RenewalOptions()
 
 
-def compose(
-    past: str,
-    context: ReportContext,
-    pictures: Sequence[int] = (),
-    settled: PriorBindings = NO_PRIOR_BINDINGS,
-    job: RenewalOptions = ANY_TEXT,
-) -> RenewedText:
+def compose(given: Document, context: ReportContext, job: RenewalOptions = ANY_TEXT) -> RenewedText:
     """Update a past report's numbers, names and years, and mark what needs review.
 
-    `pictures` are the offsets of its pictures; `settled` holds the figures that users chose in it
-    before.
+    The chips and links of the `given` document are what users chose in it before.
     """
-    tidy = tidy_text(past)
-    template, pictures = tidy.text, [*map(tidy.forth, pictures)]
-    settled = settled.moved(tidy.forth)
-    labelled, bindings, blanks = _places_to_fill(template, context, settled, job)
-    if job.is_own_file and job.renews is False:
-        return _fill_blanks(tidy, bindings, blanks, labelled, context)
+    tidy = tidied(given)
+    template, plain = tidy.text, Document(tidy.document.draft.without_chips())
+    labelled = [*job.labelled(template)]
+    taken = {at for edit in labelled for at in range(edit.start, edit.end)}
+    numbers = _numbers_to_fill(tidy.document, context, job)
+    bindings = tuple(one for one in numbers if one.slot.start not in taken)
+    blanks = [one for one in find_name_blanks(template) if one.start not in taken]
+    chosen = [] if job.only_fills else [*_chosen_edits(tidy.document.draft, context, job)]
+    edits = [
+        *labelled,
+        *chosen,
+        *(number_edit(binding, context, template) for binding in bindings),
+        *name_edits(template, blanks, context.known),
+    ]
+    if job.only_fills:
+        edits, findings = _only_filled(plain, edits, blanks, context)
+    else:
+        edits, findings = _renewed(plain, (edits, chosen), blanks, context, job)
+    made = without_overlaps(edits)
+    unfilled = tuple(_unfilled_places(made, bindings))
+    ordered, notices = tuple(sorted(set(findings))), tidy_text(given.draft.text).done
+    return RenewedText(tidy, _paper(plain, made, job), made, bindings, unfilled, ordered, notices)
+
+
+def _chosen_edits(
+    template: Draft, context: ReportContext, job: RenewalOptions
+) -> Iterator[TextEdit]:
+    if job.periods:
+        yield from time_edits(template.text, *job.periods)
+    yield from word_edits(template, context)
+
+
+def _only_filled(
+    plain: Document, values: Sequence[TextEdit], blanks: Sequence[NameBlank], context: ReportContext
+) -> tuple[list[TextEdit], Iterable[Finding]]:
+    """Return the edits of the blanks and no others, and the findings on what is doubtful."""
+    template = plain.draft.text
+    edits = [*values, *blank_year_edits(template, blanks, context.year)]
+    edits += [*_other_blanks(with_whole_days(template, blanks), edits)]
+    edits = _with_column_sums(plain, edits)
+    remarks = [*_proofread(plain, edits, context)]
+    return edits, drop_redundant_findings(remarks, (edit for edit in edits if edit.is_open))
+
+
+def _renewed(
+    plain: Document,
+    values: tuple[Sequence[TextEdit], Sequence[TextEdit]],
+    blanks: Sequence[NameBlank],
+    context: ReportContext,
+    job: RenewalOptions,
+) -> tuple[list[TextEdit], Iterable[Finding]]:
+    """Return all edits and the findings. `values` are the edits so far, and those of chips."""
+    template, (filled, chosen) = plain.draft.text, values
+    pictures = [at for at, inset in plain.draft.insets if inset.key]
     debris = [] if job.is_own_file else find_debris(template, context.style)
-    prior_edits = [*word_edits(template, settled, context)]
     # A paper that is counted for its own years keeps them, and tells no past events.
     keeps_years = context.frame.year is not None
     moved_years = [] if keeps_years else [*year_edits(template, context.year)]
+    session_changes = [*session_edits(template, context.known.sittings, context.cut_off)]
     edits = [
-        *labelled,
-        *prior_edits,
-        *(number_edit(binding, context, template) for binding in bindings),
-        *name_edits(template, blanks, context.known),
+        *filled,
         *town_edits(template, context.known.town),
         *kind_edits(template, context.known.town),
         *moved_years,
         *blank_year_edits(template, blanks, context.year),
-    ]
-    session_changes = [*session_edits(template, context.known.sittings, context.cut_off)]
-    edits += [
         *map(_add_mark, opening_edits(template, context.year, context.names)),
         *map(_add_mark, flag_third_towns(template, context.known.town)),
         *session_changes,
@@ -188,74 +229,78 @@ def compose(
         *_other_blanks(with_whole_days(template, blanks), edits),
         *(() if job.renews is False else flag_unread_numbers(template, edits)),
     ]
-    is_past = settled.is_of_another_time or not (
+    is_past = job.is_of_another_time or not (
         is_template(template)
         or job.renews is False
         or context.frame.years
         or parse(template).reported_year() == context.year
     )
-    masked = mask_edited(template, [*cleaned, *(e for e in prior_edits if e.figure != TOWN_FIGURE)])
+    masked = _masked(template, [*cleaned, *(e for e in chosen if e.figure != TOWN_FIGURE)])
     town, names = context.known.town, context.names
-    asked = {at for edit in prior_edits if edit.is_open for at in range(edit.start, edit.end)}
+    asked = {at for edit in chosen if edit.is_open for at in range(edit.start, edit.end)}
     moved_years = [edit for edit in moved_years if edit.start not in asked]
     found = find_dated_sentences(masked, context.year, town, edits, names, moved_years)
     dated = tuple(found) if is_past else ()
     # proofread without the marks: they would stand between words that belong together
-    remarks = [
-        *(f for f in debris if is_cleaned(f)),
-        *_proofread(apply_edits(template, edits), context),
-    ]
+    remarks = [*(f for f in debris if is_cleaned(f)), *_proofread(plain, edits, context)]
     remarks += map(old_picture_finding, pictures if is_past else ())
     unmoved = [*_unchanged_years(template, context.year, {edit.start for edit in session_changes})]
     edits += _marked_sessions(template, unmoved, context.year)
-    edited = apply_edits(template, [*_with_column_sums(template, edits), *mark_edits(dated)])
     remarks += [*_year_findings(template, unmoved), *dated_findings(dated)]
-    ordered = tuple(
-        sorted(set(drop_redundant_findings(remarks, (edit for edit in edits if edit.is_open))))
-    )
-    unfilled = tuple(_unfilled_places(edited, bindings))
-    return RenewedText(tidy, edited, bindings, unfilled, ordered, settled.is_of_another_time)
+    findings = drop_redundant_findings(remarks, (edit for edit in edits if edit.is_open))
+    return [*_with_column_sums(plain, edits), *mark_edits(dated)], findings
 
 
-def _places_to_fill(
-    template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
-) -> tuple[list[TextEdit], tuple[NumberBinding, ...], list[NameBlank]]:
-    """Return the edits of labelled blanks, the other numbers to fill, and the name blanks."""
-    labelled = [*job.labelled(template)]
-    taken = {at for edit in labelled for at in range(edit.start, edit.end)}
-    numbers = _numbers_to_fill(template, context, settled, job)
-    bindings = tuple(one for one in numbers if one.slot.start not in taken)
-    return labelled, bindings, [one for one in find_name_blanks(template) if one.start not in taken]
+def _paper(plain: Document, edits: Sequence[TextEdit], job: RenewalOptions) -> EditedDocument:
+    """Return the paper with the edits made, and a field where one replaced a value or a blank."""
+    template = plain.draft.text
+
+    def with_places(edit: Edit) -> Edit:
+        places = places_filled(template[edit.start : edit.end], plain_text(edit.pieces))
+        return replace(edit, fields=[*places])
+
+    edited = EditedDocument(plain).then(with_places(_as_edit(edit)) for edit in edits)
+    if job.periods is None:
+        classified = replace(edited.document, draft=with_kinds(edited.document.draft))
+        edited = replace(edited, document=classified)
+    is_past = parse(template).reported_year() != parse(edited.text).reported_year()
+    if is_past or job.is_of_another_time:
+        edited = edited.then(_picture_marks(edited.document.draft))
+    return trimmed(edited)
 
 
-def _fill_blanks(
-    tidy: Tidied,
-    bindings: tuple[NumberBinding, ...],
-    blanks: Sequence[NameBlank],
-    labelled: Sequence[TextEdit],
-    context: ReportContext,
-) -> RenewedText:
-    """Fill the blanks and write nothing else; what is doubtful is only a finding."""
-    template = tidy.text
-    edits = [
-        *labelled,
-        *(number_edit(binding, context, template) for binding in bindings),
-        *name_edits(template, blanks, context.known),
-        *blank_year_edits(template, blanks, context.year),
-    ]
-    edits += [*_other_blanks(with_whole_days(template, blanks), edits)]
-    edits = _with_column_sums(template, edits)
-    edited = apply_edits(template, edits)
-    remarks = drop_redundant_findings(
-        [*_proofread(edited, context)], (edit for edit in edits if edit.is_open)
-    )
-    unfilled = tuple(_unfilled_places(edited, bindings))
-    return RenewedText(tidy, edited, bindings, unfilled, tuple(sorted(set(remarks))))
+def _as_edit(edit: TextEdit) -> Edit:
+    """Return the edit with its value as a chip; a number's measure word stays outside."""
+    code = edit.figure
+    pieces: Sequence[Piece]
+    if code is None or edit.is_open:
+        pieces = (edit.text,)
+    elif code in {*NAME_FIGURES, COLUMN_SUM} or AS in code or code.startswith(RECORD_PREFIX):
+        pieces = (chip(code, edit.text),)
+    else:
+        pieces = (chip(code, edit.text, edit.per),) if edit.per else chip_and_unit(code, edit.text)
+    return Edit(edit.start, edit.end, pieces)
 
 
-def _with_column_sums(template: str, edits: list[TextEdit]) -> list[TextEdit]:
+def _picture_marks(draft: Draft) -> Iterator[Edit]:
+    """Yield the edits that put a "last year's" mark after each picture, for the clerk to review."""
+    for at, group in groupby(draft.insets, key=lambda placed: placed[0]):
+        insets = [inset for _, inset in group]
+        if any(inset.key for inset in insets):
+            yield Edit(at, at, [piece for one in insets for piece in (one, MARK * bool(one.key))])
+
+
+def _masked(text: str, edits: Iterable[TextEdit]) -> str:
+    """Return the text with each edited range overwritten by □, keeping offsets."""
+    signs = [*text]
+    for edit in without_overlaps(edits):
+        signs[edit.start : edit.end] = "□" * (edit.end - edit.start)
+    return "".join(signs)
+
+
+def _with_column_sums(plain: Document, edits: list[TextEdit]) -> list[TextEdit]:
     """Return the edits with each 合计 blank that is still open as the sum of its column."""
-    edited = apply_edits(template, edits)
+    edited = EditedDocument(plain).then(map(_as_edit, edits))
     sums = {
         edited.back(cell.start, cell.end): words
         for cell, words in column_sums(edited.text)
@@ -292,12 +337,14 @@ def is_of_another_year(text: str, year: int) -> bool:
 
 
 def _numbers_to_fill(
-    template: str, context: ReportContext, settled: PriorBindings, job: RenewalOptions
+    document: Document, context: ReportContext, job: RenewalOptions
 ) -> tuple[NumberBinding, ...]:
     """Return the numbers and blanks to replace; only the blanks if the text is not renewed."""
-    bindings = bindings_of(template, context, settled)
+    template = document.draft.text
+    read = with_chosen_figures(document, context.figures_in(template))
+    bindings = bindings_of(template, context, read)
     is_of_this_year = parse(template).reported_year(Basis.STATED) in {None, context.year}
-    seems_template = is_template(template) and is_of_this_year and not settled.is_of_another_time
+    seems_template = is_template(template) and is_of_this_year and not job.is_of_another_time
     if seems_template if job.renews is None else not job.renews:
         return tuple(binding for binding in bindings if binding.slot.is_placeholder)
     return bindings
@@ -315,23 +362,25 @@ def _other_blanks(blanks: Iterable[NameBlank], edits: Sequence[TextEdit]) -> Ite
             yield TextEdit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
 
 
-def _proofread(edited: EditedText, context: ReportContext) -> Iterator[Finding]:
-    """Proofread the new text, with offsets mapped back to the template."""
-    facts = context.facts(_filled_numbers(edited, context))
-    worked_out = {one.start for one in edited.pieces if one.edit and one.edit.figure == COLUMN_SUM}
-    for finding in proofread(edited.text, facts):
+def _proofread(
+    plain: Document, edits: Iterable[TextEdit], context: ReportContext
+) -> Iterator[Finding]:
+    """Proofread the text with these edits made, with offsets mapped back to the template."""
+    made = without_overlaps(edits)
+    edited = EditedDocument(plain).then(map(_as_edit, made))
+    numbers, worked_out = [], set()
+    for edit, (*_, start, end) in zip(made, edited.batches[0], strict=True):
+        counted = context.values.get(edit.figure or "")
+        if counted and counted.value is not None:
+            numbers.append(
+                BoundNumber(start, end, counted.code, counted.name, counted.value, counted.unit)
+            )
+        if edit.figure == COLUMN_SUM:
+            worked_out.add(start)
+    for finding in proofread(edited.text, context.facts(numbers)):
         if not (finding.kind == NO_FIGURE.kind and finding.start in worked_out):
             start, end = edited.back(finding.start, finding.end)
             yield replace(finding, start=start, end=end)
-
-
-def _filled_numbers(edited: EditedText, context: ReportContext) -> Iterator[BoundNumber]:
-    for piece in edited.pieces:
-        counted = context.values.get(piece.edit.figure or "") if piece.edit else None
-        if counted and counted.value is not None:
-            yield BoundNumber(
-                piece.start, piece.end, counted.code, counted.name, counted.value, counted.unit
-            )
 
 
 def _unchanged_years(template: str, year: int, moved: AbstractSet[int]) -> Iterator[OtherYear]:
@@ -367,16 +416,12 @@ def _year_findings(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Find
 
 
 def _unfilled_places(
-    edited: EditedText, bindings: Sequence[NumberBinding]
+    edits: Iterable[TextEdit], bindings: Sequence[NumberBinding]
 ) -> Iterator[UnfilledPlace]:
     alternatives = {binding.slot.start: binding.alternatives for binding in bindings}
-    for edit in _edits(edited):
+    for edit in edits:
         if edit.is_open:
             text = edit.text.removesuffix(UNCHECKED)
             yield UnfilledPlace(
                 edit.start, edit.end, text, edit.why, alternatives.get(edit.start, ())
             )
-
-
-def _edits(edited: EditedText) -> Iterator[TextEdit]:
-    return (piece.edit for piece in edited.pieces if piece.edit)
