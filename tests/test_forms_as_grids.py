@@ -143,7 +143,7 @@ def test_a_total_follows_the_records_and_a_written_one_that_differs_is_an_error(
     reception = Reception.objects.filter(event__township=town).earliest("pk")
     reception.visitors = (reception.visitors or 0) + 4
     save(row=reception, township=town.pk, by=OPERATOR)
-    clerk.get(f"/report/{report.pk}/")
+    PaperPage(clerk, report).followed_pane()
     report.refresh_from_db()
     assert rows_in(report)[7] == "合计||6|70|__"
 

@@ -44,6 +44,7 @@ from daibiao.office.entries.decisions import records_of
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.ops.unplaced_links import read_links
+from daibiao.papers.reports.drafts.origins import has_origins
 from daibiao.papers.reports.drafts.parsing import parse_file
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.filling.todo_list import TodoKind
@@ -932,6 +933,7 @@ class TestListsAndSignedForms:
         download = clerk.get(f"/report/{key}/export/{ending}/?anyway=1").getvalue()
         signed = (FORMS / f"{name}-signed.{ending}").read_bytes()
         assert rows_in(download, ending) == rows_in(signed, ending)
+        assert has_origins(draft_of_report(Report.objects.get(pk=key)))
 
     def test_each_deputy_keeps_the_signed_card(self, clerk: Client, stored: dict[str, Any]) -> None:
         then = stored["for-each"]

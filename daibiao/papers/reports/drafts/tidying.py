@@ -48,16 +48,12 @@ def _tidying_edits(tidy: Tidied) -> Iterator[Edit]:
     for index, place in enumerate(places):
         if places[index + 1 : index + 2] == [place]:
             continue  # an inserted character has the place of the one after it
-        words = tidy.text[new : index + 1]
-        if old < place or new < index:
-            is_kept = tidy.given[place : place + 1] == tidy.text[index : index + 1]
-            yield (
-                Edit(old, place, (tidy.text[new:index],))
-                if is_kept
-                else Edit(old, place + 1, (words,))
-            )
-        elif words != tidy.given[place : place + 1]:
-            yield Edit(place, place + 1, (words,))
+        inserted, sign = tidy.text[new:index], tidy.text[index : index + 1]
+        if sign != tidy.given[place : place + 1]:
+            yield Edit(place, place + 1, (inserted + sign,))
+            inserted = ""
+        if old < place or inserted:
+            yield Edit(old, place, (inserted,))
         old, new = place + 1, index + 1
 
 
