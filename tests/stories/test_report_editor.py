@@ -183,3 +183,24 @@ def test_a_long_table_is_drawn_as_one_scrolls_and_saved_whole(desk: Desk) -> Non
         cells.last.scroll_into_view_if_needed()
     expect(cells).to_have_count(800)
     assert desk.complaints == []
+
+
+def test_a_split_or_copied_paragraph_takes_no_origin(desk: Desk, tmp_path: Path) -> None:
+    def origins(draft: Draft) -> list[int | None]:
+        return [one.origin and one.origin.element for one in draft.paragraphs]
+
+    sketch = "2025年情况汇报\n订了报刊XX份，以后再订。另有杂志。\n请予审议。"
+    (form := tmp_path / "汇报.docx").write_bytes(build_form(sketch, "docx"))
+    desk.open("/report/")
+    desk.log_in("maxiaoyun")
+    upload(desk, form)
+    type_after(desk, "以后再订。", "")
+    for keys in ("Enter", "Control+a", "Control+c"):
+        desk.page.keyboard.press(keys)
+    type_after(desk, "请予审议。", "")
+    for keys in ("Enter", "Control+v"):
+        desk.page.keyboard.press(keys)
+    saved(desk)
+    in_editor = from_page(desk.page.evaluate("daibiao.reportEditor.json")).draft
+    stored_draft = draft_of_report(Report.objects.latest("pk"))
+    assert origins(in_editor) == origins(stored_draft) == [0, 1, None, 2, *[None] * 4]
