@@ -13,9 +13,10 @@ from daibiao.core.places.actions import create_wall_code
 from daibiao.core.places.models import Home, Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.text_context import load_context
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.records.matters.feedback import Feedback, finish_rework, record_feedback
 from daibiao.records.matters.models import Opinion
 from tests.support.builders import OPERATOR, a_county, a_township, an_account, some_opinions
@@ -87,7 +88,8 @@ def test_reopened_opinion_counts_as_open_in_every_interface() -> None:
         assert (
             report
             in compose(
-                BLANKS, load_context(ReportFacts(ReportScope(town, period)), 2026, text=BLANKS)
+                plain_document(BLANKS),
+                load_context(ReportFacts(ReportScope(town, period)), 2026, text=BLANKS),
             ).text
         )
         assert town.county is not None

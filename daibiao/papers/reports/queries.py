@@ -20,6 +20,7 @@ from daibiao.papers.reports.drafts.rounding import with_bare_numbers
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
+from daibiao.papers.reports.export.templates import text_of_template
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import held_sessions
@@ -177,6 +178,6 @@ def is_borrowed(template: Template) -> bool:
     """
     if template.is_borrowed is not None or template.township is None:
         return bool(template.is_borrowed)
-    ours = template.township.name
-    writer, title = source_town_of(template.text, ours), template.text.strip().partition("\n")[0]
+    ours, text = template.township.name, text_of_template(template)
+    writer, title = source_town_of(text, ours), text.strip().partition("\n")[0]
     return writer != ours and bool(writer or any(b.kind == "town" for b in find_name_blanks(title)))

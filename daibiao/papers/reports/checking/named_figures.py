@@ -20,7 +20,6 @@ from daibiao.papers.reports.uploads.renewing.numbers import (
     is_doubtful_zero,
     withholding_reason,
 )
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NO_PRIOR_BINDINGS
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 
 MAX_TEXTS_KEPT = 4
@@ -79,7 +78,7 @@ class FigureNamer:
         facts = self._book.facts
         counted = count_context(facts, facts.scope.year, town, (*codes, SESSIONS_HELD, CLASS_C))
         context = replace(counted, bindings={text: named})
-        bindings = bindings_of(text, context, NO_PRIOR_BINDINGS)
+        bindings = bindings_of(text, context)
         return {one.slot.start: self._named(one, context) for one in bindings}
 
     def _named(self, binding: NumberBinding, context: ReportContext) -> NamedFigure:

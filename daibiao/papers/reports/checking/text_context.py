@@ -11,6 +11,7 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.drafts.draft import Draft, chip
 from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
+from daibiao.papers.reports.drafts.from_earlier import NONE_LISTED
 from daibiao.papers.reports.drafts.serialization import from_stored
 from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -22,7 +23,6 @@ from daibiao.papers.reports.reader.paper import codes_to_count, name_figures
 from daibiao.papers.reports.reader.phrases import phrases_of
 from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, KnownNames
-from daibiao.papers.reports.uploads.renewing.prior_bindings import NONE_LISTED
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext, last_years_code
 from daibiao.papers.reports.values import format_value
 from daibiao.text.proofreading.facts import HouseStyle

@@ -13,8 +13,6 @@ CITATION_MARK = lazy_re(
     rf"|(?<=[。！？”\]］)）])[（(]({_INSIDE})[)）](?! ?[^\s，。；（(\[［]{{0,40}}[；：])"
     rf"|(?<=\S)[（(]({_INSIDE})[)）](?=[，。；！？（(]|$)"
 )
-# The editor would read 【…#…】 as a linked value or a picture.
-HARMLESS_BRACKETS = str.maketrans("【】", "［］")
 
 
 def without_citations(text: str, *, unless_in: str = "") -> str:
@@ -25,7 +23,5 @@ def without_citations(text: str, *, unless_in: str = "") -> str:
 
 
 def without_marks(words: str) -> str:
-    """Return a line without markup, citation marks, review marks and the editor's 【#】 syntax."""
-    bare = without_citations(without_markup(words))
-    bare = MARKS.sub("", bare)
-    return bare.translate(HARMLESS_BRACKETS) if "#" in bare else bare
+    """Return a line without markup, citation marks and review marks."""
+    return MARKS.sub("", without_citations(without_markup(words)))

@@ -22,6 +22,7 @@ from daibiao.papers.reports.checking.linked_blanks import (
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.number_links import carry_notes
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
@@ -37,7 +38,6 @@ from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.lists.following import follow_lists
-from daibiao.papers.reports.filling.template_blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import document_of, draft_of_report

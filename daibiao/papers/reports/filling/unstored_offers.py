@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from daibiao.lib.text_alignment import Alignment
 from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.compose import RenewedText, UnfilledPlace
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -13,7 +14,6 @@ from daibiao.papers.reports.links import Links
 from daibiao.papers.reports.reader.phrases import RememberedFigures
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.value_rows import ValueRow
-from daibiao.papers.reports.uploads.renewing.compose import RenewedText, UnfilledPlace
 
 
 @dataclass(frozen=True)

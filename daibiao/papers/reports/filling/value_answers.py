@@ -11,8 +11,8 @@ from daibiao.papers.reports.checking.kept_links import place_links
 from daibiao.papers.reports.checking.linked_blanks import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.drafts.blanks import TemplateBlanks, remembered
 from daibiao.papers.reports.drafts.fields import TemplatePlace
-from daibiao.papers.reports.drafts.template_places import remembered
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,
@@ -21,7 +21,6 @@ from daibiao.papers.reports.editing.storage import (
 )
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
 from daibiao.papers.reports.filling.blank_links import BlankLinker
-from daibiao.papers.reports.filling.template_blanks import TemplateBlanks
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of

@@ -12,10 +12,10 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, ValueVerdict
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.drafts.blanks import earlier_words
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.drafts.open_places import OpenPlace
-from daibiao.papers.reports.drafts.template_places import earlier_words
 from daibiao.papers.reports.facts.queries import current_term
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import town_setting

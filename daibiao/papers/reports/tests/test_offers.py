@@ -9,6 +9,7 @@ from daibiao.core.places.models import Township
 from daibiao.figures.subjects import Subject, SubjectKind
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.phrase_meanings import remember_figure
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -57,7 +58,9 @@ def facts(recorded_town: Township) -> ReportFacts:
 
 
 def stored(town: Township, words: str) -> Report:
-    start = ReportStart(township=town, year=2025, period=YEAR, words=TITLE + words)
+    start = ReportStart(
+        township=town, year=2025, period=YEAR, template=plain_document(TITLE + words)
+    )
     return start_report(start=start, by=OPERATOR)
 
 

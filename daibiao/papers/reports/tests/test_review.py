@@ -1,9 +1,10 @@
 import pytest
 
 from daibiao.papers.reports.drafts.chip_values import refresh_chips, verify_chips
-from daibiao.papers.reports.drafts.conversion import chip_and_unit, draft_of
-from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph, chip_and_unit
 from daibiao.papers.reports.drafts.open_places import open_places
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.tests.review_context import (
@@ -11,7 +12,6 @@ from daibiao.papers.reports.tests.review_context import (
     context_with_trainings,
     review,
 )
-from daibiao.papers.reports.uploads.renewing.compose import compose
 from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 
 pytestmark = pytest.mark.django_db
@@ -31,7 +31,7 @@ XXX镇人大主席团
 
 
 def written(past: str = PAST, trainings: int | None = 14) -> Draft:
-    return draft_of(compose(past, context_with_trainings(trainings)))
+    return compose(plain_document(past), context_with_trainings(trainings)).draft
 
 
 def body(*pieces: str | Chip) -> Draft:

@@ -3,8 +3,9 @@
 import pytest
 
 from daibiao.core.places.models import Township
-from daibiao.papers.reports.drafts.conversion import NO_STRUCTURE, draft_as_written
 from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.parsing import plain_document
+from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.review.paper_review import PaperReview
@@ -21,7 +22,7 @@ def facts(recorded_town: Township) -> ReportFacts:
 
 
 def first_answer(facts: ReportFacts, sentence: str, words: str) -> str:
-    draft = draft_as_written(f"总结\n{sentence}", NO_STRUCTURE, str)
+    draft = as_written(plain_document(f"总结\n{sentence}"))
     review = PaperReview(Document(draft), facts, 2025)
     place = next(one for one in review.reader.places.values() if one.is_blank)
     offers = answers_for(words, place, review).offers

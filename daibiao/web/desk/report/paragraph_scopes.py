@@ -9,9 +9,9 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.subjects import Subject
 from daibiao.figures.subperiods import stretch_label
 from daibiao.lib.refusal import Refused
+from daibiao.papers.reports.drafts.blanks import FOR_ALL, FOR_ONE, TemplateBlank
 from daibiao.papers.reports.drafts.draft import ROWS
 from daibiao.papers.reports.filling.blank_links import BlankLinker
-from daibiao.papers.reports.filling.template_blanks import FOR_ALL, FOR_ONE, TemplateBlank
 from daibiao.papers.reports.filling.value_answers import template_of
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.value_rows import ValueRow, ValueState

@@ -13,7 +13,7 @@ from daibiao.lib.chat_replies import clean_reply, without_markup
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.drafts.citation_marks import CITATION_MARK, HARMLESS_BRACKETS
+from daibiao.papers.reports.drafts.citation_marks import CITATION_MARK
 from daibiao.papers.reports.drafts.draft import BODY, MARKS, chip
 from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, split_sentences
 from daibiao.papers.reports.facts.fact_book import UNKNOWN_NUMBER
@@ -28,6 +28,7 @@ MAX_ANSWER_CHARS = 60_000  # with the model's reasoning
 MAX_PAPER_CHARS = 20_000
 MAX_SENTENCES = 1000
 MAX_FACTS_OF_A_SENTENCE = 30
+_BRACKETS = str.maketrans("【】", "［］")
 MIN_MARKS_OF_AN_ANSWER = 5  # fewer may be a paper's own footnotes
 _NOTE_NUMBER = lazy_re(r"\[\d{1,3}(?:[,-]\d{1,3})*]")
 # Two signs for private use stand in for its brackets while citations are taken out.
@@ -121,7 +122,7 @@ def cited_facts(
 def bare_words(text: str) -> str:
     """Return a paragraph without markup, marks and spaces, to compare it with a returned copy."""
     words = CITATION_MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
-    return "".join(words.translate(HARMLESS_BRACKETS).split())
+    return "".join(words.translate(_BRACKETS).split())
 
 
 def cites_facts(text: str) -> bool:
@@ -170,10 +171,9 @@ def _sentences(line: str, previous: _Sentence | None) -> list[_Sentence]:
         text = (text + line[at : match.start()]).rstrip()
         marks.append((len(text), match[1] or match[2] or match[3]))
         at = match.end() + len(line[match.end() :]) - len(line[match.end() :].lstrip())
-    # 【…#…】 would come back from the editor as a chip or a picture.
     text += line[at:]
-    if "#" in text or not MARKS.search(text):
-        text = text.translate(HARMLESS_BRACKETS)
+    if not MARKS.search(text):
+        text = text.translate(_BRACKETS)
     sentences = [_Sentence(str(pieces[0])) for pieces in split_sentences([text])]
     for offset, inside in marks:
         if owner := _sentence_at(sentences, offset) or previous:
