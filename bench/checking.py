@@ -17,6 +17,7 @@ from functools import partial
 from itertools import count, cycle
 from pathlib import Path
 
+from daibiao.ops.link_options import read_answer, request_on
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.review.paper_review import PaperReview
 
@@ -74,7 +75,7 @@ def main() -> None:
         return len(verify_paper(text.encode(), recent.recent_facts(scope)).sentences)
 
     paper = f"{work}二、存在的不足{outlook}".encode()
-    request = verify_paper(paper, recent.recent_facts(scope)).linking.request()
+    request = request_on(verify_paper(paper, recent.recent_facts(scope)).review.reader)
     take = partial(take_answer, scope, paper)
     drafted, answered = measure(draft, times), measure(partial(take, an_answer(request)), times)
     asked = measure(lambda: word_request(scope), times)
@@ -99,7 +100,9 @@ def main() -> None:
 
 def take_answer(scope: ReportScope, paper: bytes, answer: str) -> int:
     """As `daibiao verify --answer` does: number the blanks, read the answer, then check."""
-    return len(verify_paper(paper, recent.recent_facts(scope)).with_answer(answer).sentences)
+    verified = verify_paper(paper, recent.recent_facts(scope))
+    read = read_answer(verified.review.reader, answer)
+    return len(verified.linked(read.links, read.readings).sentences)
 
 
 def an_answer(request: LinkRequest) -> str:

@@ -19,7 +19,7 @@ from daibiao.core.registers.search import compare
 from daibiao.lib.mentions import names_in
 from daibiao.office.importing.jobs.erasure import _file_names
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, RecordNote, Report, towns_of
 from daibiao.papers.reports.queries import draft_of_report

@@ -17,6 +17,7 @@ from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.filling.renewal import renew_for
 from daibiao.papers.reports.filling.verification import verify_text
 from tests.support import truth
@@ -54,7 +55,7 @@ def test_the_check_questions_no_number_that_was_filled(
     scope = ReportScope(Township.objects.get(pk=sample_towns[code].here.pk), period)
     template = (SAMPLES / "templates/plain-summary.txt").read_text("utf-8")
     template = template.replace("2026", str(period.book_year)) + EXAMPLE_BRIEFING.read_text("utf-8")
-    written, _ = renew_for(scope, period.book_year, plain_document(template))
+    written, _ = renew_for(ReportFacts(scope), period.book_year, plain_document(template))
     sentences = verify_text(written.text, recent_facts(scope)).sentences
     values = [value for sentence in sentences for value in sentence.values]
     assert len(written.bound) >= LEAST_FILLED

@@ -117,7 +117,7 @@ def test_verify_accepts_what_report_writes(town: Township, subject: str, period:
     )
     template = f"{head}\n{lead_in}{''.join(sentences)}"
 
-    written, _ = renew_for(scope, YEAR, plain_document(template))
+    written, _ = renew_for(ReportFacts(scope), YEAR, plain_document(template))
 
     assert scope_named_by(written.text, town) == scope
     assert re.fullmatch(re.escape(template).replace(BLANK, ".+?"), written.text)
@@ -163,7 +163,9 @@ def test_a_figures_own_wording_is_filled_with_it_or_stays_open(town: Township) -
     facts, own, others = ReportFacts(scope), [], {}
     for code, words in counted_wordings(scope):
         if words.count(BLANK) == 1:
-            written, _ = renew_for(scope, YEAR, plain_document(f"{head}\n一年来，{words}"))
+            written, _ = renew_for(
+                ReportFacts(scope), YEAR, plain_document(f"{head}\n一年来，{words}")
+            )
             for figure in {binding.figure for binding in written.bound if binding.figure}:
                 if figure == code:
                     own.append(code)

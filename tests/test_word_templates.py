@@ -23,7 +23,7 @@ from daibiao.office.dossier.queries import dossier_of, mandates_of
 from daibiao.ops.commands import report as command
 from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.draft import BODY, Paragraph
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.export.word_files import read_word_file
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report

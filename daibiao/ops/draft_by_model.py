@@ -20,7 +20,7 @@ from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_lin
 from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
 from daibiao.papers.reports.assistant.linking.request import cited_keys, link_request
 from daibiao.papers.reports.check_results import CheckedSentence
-from daibiao.papers.reports.checking.kept_links import place_links
+from daibiao.papers.reports.checking.linking import with_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
@@ -33,7 +33,7 @@ from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.fact_book import UNKNOWN_NUMBER
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.review.paper_review import PaperReview
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.writing.outlines.composer import table_start
 from daibiao.papers.reports.writing.outlines.described import is_described
 from daibiao.papers.reports.writing.outlines.form import PaperOutline
@@ -120,8 +120,7 @@ def _write_paper(
     for remark in answered.remarks:
         progress(remark)
     readings = reading.readings
-    links = place_links(reader_of(draft, facts), reading.links)
-    paper = Document(draft, notes=(*answered.notes,)).with_links(links)
+    paper = with_links(Document(draft, notes=(*answered.notes,)), reading.links, facts)
     reviewed = PaperReview(paper, facts, facts.scope.year, readings=readings)
     checked = reviewed.checked
     doubted = [sentence for sentence in reviewed.checked if sentence.problems]

@@ -9,11 +9,17 @@ from daibiao.core.registers.author import Author
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import print_json, print_line, progress
-from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
-from daibiao.papers.reports.assistant.linking.request import LinkRequest
-from daibiao.papers.reports.assistant.linking.typed_words import LinkChoice
-from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.assistant.linking.answer import LinkAnswer, read_link_answer
+from daibiao.papers.reports.assistant.linking.request import (
+    LinkRequest,
+    link_request,
+    questions_about,
+    whole_paper,
+)
+from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
+from daibiao.papers.reports.checking.paper_reader import PaperReader
 from daibiao.papers.reports.models import RequestPurpose
+from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.text.documents.reader import read
 
 
@@ -44,9 +50,22 @@ def wants_only_sheet(args: argparse.Namespace) -> bool:
     return bool(args.sheet) and not args.model
 
 
-def write_sheet(linking: UnstoredLinking, args: argparse.Namespace) -> int:
+def request_on(reader: PaperReader, choice: LinkChoice = NO_CHOICE) -> LinkRequest:
+    """Return the request for a whole paper's links; a record's example goes only if chosen."""
+    gate = OutgoingFilter(reader.period.book, draft=reader.draft)
+    return link_request(reader, whole_paper(reader.draft), gate, choice=choice)
+
+
+def read_answer(reader: PaperReader, answer: str) -> LinkAnswer:
+    """Parse a model's reply to that request. Raises UnusableAnswer."""
+    gate = OutgoingFilter(reader.period.book, draft=reader.draft)
+    questions = questions_about(reader, whole_paper(reader.draft), gate)
+    return read_link_answer(answer, questions, reader)
+
+
+def write_sheet(reader: PaperReader, args: argparse.Namespace) -> int:
     """Write the request, say so, and return the exit code."""
-    request = _written_request(linking, args)
+    request = _written_request(reader, args)
     blanks = len(request.questions.places)
     if args.json:
         facts = [{"id": number, "text": text} for number, text in request.facts.items()]
@@ -62,19 +81,19 @@ def write_sheet(linking: UnstoredLinking, args: argparse.Namespace) -> int:
     return 0
 
 
-def obtain_answer(linking: UnstoredLinking, args: argparse.Namespace) -> LinkAnswer | None:
+def obtain_answer(reader: PaperReader, args: argparse.Namespace) -> LinkAnswer | None:
     """Return the answer in the file or from the service; None if neither was asked for.
 
     Raises Refused.
     """
     if args.answer:
-        return linking.read(read(args.answer))
+        return read_answer(reader, read(args.answer))
     if not args.model:
         return None
-    request, town = _written_request(linking, args), linking.reader.period.book.facts.scope.town
+    request, town = _written_request(reader, args), reader.period.book.facts.scope.town
     progress(f"正在请大模型复核{len(request.questions.places)}处")
     reply = ask_now(Author.operator(), town, RequestPurpose.READING, request.text)
-    return linking.read(reply, request.questions)
+    return read_link_answer(reply, request.questions, reader)
 
 
 def answer_json(answer: LinkAnswer) -> dict[str, Any]:
@@ -86,10 +105,10 @@ def answer_json(answer: LinkAnswer) -> dict[str, Any]:
     }
 
 
-def _written_request(linking: UnstoredLinking, args: argparse.Namespace) -> LinkRequest:
-    request = linking.request()
+def _written_request(reader: PaperReader, args: argparse.Namespace) -> LinkRequest:
+    request = request_on(reader)
     if args.with_cases:
-        request = linking.request(LinkChoice(frozenset(c.mark for c in request.typed.proposed)))
+        request = request_on(reader, LinkChoice(frozenset(c.mark for c in request.typed.proposed)))
     elif request.typed.proposed and not args.json:
         held = len(request.typed.proposed)
         progress(f"有{held}条相近记录的标题或原话没有发出；要发出的，请加 --with-cases")

@@ -10,22 +10,14 @@ from typing import Any
 from daibiao.lib.atomic_write import write_atomically
 from daibiao.lib.text_alignment import Alignment
 from daibiao.ops.output import print_line, progress
-from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
-from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords, find_borrowed
+from daibiao.papers.reports.checking.borrowing.lookup import BorrowedWords
 from daibiao.papers.reports.checking.borrowing.source import PaperSource, prose_of
-from daibiao.papers.reports.drafts.compose import RenewedText
-from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.compose import RenewedText, UnfilledPlace
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.list_rows import cell_text, is_written, split_cells
-from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
-from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
-from daibiao.papers.reports.filling.verification import VerifiedPaper
 from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.value_rows import ValueRow
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.rule import Finding, Level
 from daibiao.text.proofreading.rules.n101_figure_mismatch import RULE as MISMATCH
@@ -52,12 +44,15 @@ def print_borrowed(entries: Sequence[dict[str, Any]]) -> None:
 
 @dataclass(frozen=True)
 class PaperRemarks:
-    """`draft` was filled from the `template`, with the links of a model's `answer`."""
+    """The `review` of a paper that was `composed` from the `template`, by offsets in that."""
 
     template: str
-    draft: Draft
-    facts: ReportFacts
-    answer: LinkAnswer
+    composed: RenewedText
+    review: PaperReview
+
+    @property
+    def draft(self) -> Draft:
+        return self.review.draft
 
     @property
     def has_written_numbers(self) -> bool:
@@ -71,63 +66,59 @@ class PaperRemarks:
         )
 
     @cached_property
-    def _verdicts(self) -> list[tuple[int, int, CheckedValue]]:
-        """The verdict on each value that stands as it was written, with its span in the draft."""
-        paper = VerifiedPaper(
-            UploadedReport(plain_document(self.template)), self.draft, self.facts, (), self.answer
-        )
-        return [
-            (start, end, value)
-            for start, end, value in paper.placed_values()
-            if not (self.draft.chips_in(start, end) or self.draft.text.startswith(UNCHECKED, end))
-        ]
+    def _alignment(self) -> Alignment:
+        return Alignment(self.draft.text, self.composed.text)  # a model's links may have filled it
+
+    def _in_template(self, row: ValueRow | Finding) -> tuple[int, int]:
+        return self.composed.edited.back(*self._alignment.span(row.start, row.end))
+
+    @cached_property
+    def _blanks(self) -> list[tuple[int, int, ValueRow]]:
+        return [(*self._in_template(row), row) for row in self.review.blank_rows]
+
+    def row_at(self, place: UnfilledPlace) -> ValueRow | None:
+        """Return the row with the offers for a place that was left open."""
+        rows = (row for start, end, row in self._blanks if start < place.end and place.start < end)
+        return next(rows, None)
+
+    def _verdicts(self) -> Iterator[tuple[ValueRow, CheckedValue]]:
+        """Yield the verdict on each value that stands as it was written."""
+        return ((row, row.value) for row in self.review.rows if row.value and not row.has_chip)
 
     def _differences(self) -> Iterator[Finding]:
-        for start, end, value in self._verdicts:
+        for row, value in self._verdicts():
             if value.verdict is ValueVerdict.DIFFERS:
                 level = Level.WARNING if value.is_question else MISMATCH.level
                 right = value.correction or None
                 rule = (MISMATCH.kind, MISMATCH.code, level)
-                yield Finding(start, end, *rule, value.words, value.message, right, right)
+                yield Finding(row.start, row.end, *rule, value.words, value.message, right, right)
 
-    def with_verdicts(self, composed: RenewedText) -> RenewedText:
-        """Return it with a finding for each written value that differs from the records.
+    def findings(self) -> tuple[Finding, ...]:
+        """Return the findings of filling, and one for each written value that differs.
 
         A value that was compared is no longer said to have no figure.
         """
-        alignment = Alignment(self.draft.text, composed.text)  # a model's links may have filled it
-
-        def in_template(start: int, end: int) -> tuple[int, int]:
-            return composed.edited.back(*alignment.span(start, end))
-
         compared = [
-            in_template(start, end)
-            for start, end, value in self._verdicts
+            self._in_template(row)
+            for row, value in self._verdicts()
             if value.verdict is not ValueVerdict.NOT_COMPARED
         ]
         findings = [
             one
-            for one in composed.findings
+            for one in self.composed.findings
             if one.kind != NO_FIGURE.kind
             or not any(start < one.end and one.start < end for start, end in compared)
         ]
         for one in self._differences():
-            start, end = in_template(one.start, one.end)
+            start, end = self._in_template(one)
             findings.append(replace(one, start=start, end=end))
-        return replace(composed, findings=tuple(sorted(findings)))
-
-    @cached_property
-    def _source(self) -> PaperSource:
-        return PaperSource.of_text(self.template)
-
-    @cached_property
-    def _borrowed(self) -> list[BorrowedWords]:
-        return find_borrowed(self.draft, self.facts, sentences_of(self.draft), self._source.writer)
+        return tuple(sorted(findings))
 
     def as_json(self) -> dict[str, Any]:
+        source = self.review.source or PaperSource()
         return {
-            "borrowed": borrowed_json(self._borrowed, self.draft, self.template),
-            "copied_share": round(self._source.share_of(prose_of(self.draft)), 3),
+            "borrowed": borrowed_json(self.review.borrowed_words, self.draft, self.template),
+            "copied_share": round(source.share_of(prose_of(self.draft)), 3),
         }
 
     def print(self, *notices: str) -> None:
@@ -140,14 +131,11 @@ class PaperRemarks:
         for notice in notices:
             progress(notice)
 
-    def add_comments_to(self, file: Path, blanks: OpenBlanks, written: Draft) -> list[str]:
+    def add_comments_to(self, file: Path, written: Draft) -> list[str]:
         """Comment on the open blanks, borrowed words and findings; return why not, if so."""
-        reviewed = PaperReview(
-            Document(self.draft), self.facts, self.facts.scope.year, self._source
-        )
-        findings = (*(remark.finding for remark in reviewed.remarks), *self._differences())
+        findings = (*(remark.finding for remark in self.review.remarks), *self._differences())
         annotations = [
-            *(_offers(row) for row, _ in blanks.rows),
+            *map(_offers, self.review.blank_rows),
             *(Annotation(one.start, max(one.end, one.start + 1), one.message) for one in findings),
         ]
         alignment = Alignment(self.draft.text, written.text)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from daibiao.papers.reports.checking.kept_links import place_links
+from daibiao.papers.reports.checking.linking import with_links
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -25,7 +25,7 @@ def place_stored_links() -> None:
             for sentence, key in reader.sentence_keys.items()
             if key in stored["scopes"]
         }
-        linked = document.with_links(place_links(reader, read_links(stored["links"])))
+        linked = with_links(document, read_links(stored["links"]), reader.period.book.facts)
         papers.filter(pk=report.pk).update(document=dump_document(replace(linked, scopes=scopes)))
 
 

@@ -8,7 +8,7 @@ from pypdf import PdfReader
 
 from daibiao.core.files.tests.samples import a_photo
 from daibiao.core.people.models import Role
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.records.events.models import Event
 from tests.stories.conftest import Desk

@@ -5,7 +5,7 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from daibiao.core.people.models import Role
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.tests.cited_town import a_cited_report, with_numbers
 from daibiao.text.documents.tests.test_word_comments import commented_words

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, expect
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.records.matters.models import Opinion
 from tests.stories.conftest import Desk

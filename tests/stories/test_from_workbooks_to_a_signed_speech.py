@@ -5,7 +5,7 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from daibiao.core.people.models import Role
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.papers.reports.tests.word_files import edited_in_word
 from daibiao.records.supervision.models import Inspection

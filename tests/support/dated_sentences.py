@@ -2,8 +2,8 @@
 
 import re
 
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.last_years import find_dated_sentences
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 
 
 def marked_in(text: str) -> set[str]:

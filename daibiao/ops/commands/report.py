@@ -18,7 +18,6 @@ from daibiao.office.importing.queries import left_in
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.link_options import (
     add_link_options,
-    answer_json,
     obtain_answer,
     validate_link_options,
     wants_only_sheet,
@@ -26,12 +25,13 @@ from daibiao.ops.link_options import (
 )
 from daibiao.ops.output import announce, print_json, print_line, progress
 from daibiao.ops.report_for_each import validate_folder, write_each
+from daibiao.ops.report_links import LinkedRenewal, add_linked_to, fill_by_answer
 from daibiao.ops.report_lists import FilledLists
 from daibiao.ops.report_remarks import PaperRemarks
 from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
-from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
-from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
+from daibiao.papers.reports.checking.borrowing.source import PaperSource
+from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.compose import RenewedText
 from daibiao.papers.reports.drafts.draft import MARGIN, Draft
 from daibiao.papers.reports.drafts.open_places import open_places
@@ -51,16 +51,10 @@ from daibiao.papers.reports.filling.papers_for_each import (
     subjects_in,
     with_own_lists,
 )
-from daibiao.papers.reports.filling.renewal import (
-    LinkedRenewal,
-    renew_for,
-    template_job,
-    with_links,
-)
-from daibiao.papers.reports.filling.unstored_offers import OpenBlanks
-from daibiao.papers.reports.links import NO_LINKS
+from daibiao.papers.reports.filling.renewal import renew_for, template_job
 from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.value_rows import ValueRow
 from daibiao.papers.reports.scopes.paper_scope import scope_of
 from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
@@ -140,51 +134,51 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     _require_fitting_format(past, args)
     chosen = _scope(town, args, past.text)
     form = open_form(past.document, chosen.scope, Author.operator())
-    report, context, notices = _fill(past, form, chosen, args)
-    draft, linked = report.draft, None
+    facts, linked = ReportFacts(chosen.scope), None
+    report, context, notices = _fill(past, form, facts, args)
+    notices += chosen.notices
     if args.sheet or args.answer or args.model:
-        linking = UnstoredLinking(draft, ReportFacts(chosen.scope))
-        answer = obtain_answer(linking, args)
+        reader = reader_of(report.draft, facts)
+        answer = obtain_answer(reader, args)
         if answer is None:
-            return write_sheet(linking, args)
-        linked = with_links(report, linking, answer, town)
-        report, draft = linked.rest, linked.draft
+            return write_sheet(reader, args)
+        linked = fill_by_answer(report, answer, facts)
+        report = linked.rest
         notices += [*answer.notices, *linked.remarks]
     write = partial(_write, past=past, layout=args.layout, notices=notices)
-    links = linked.links if linked else NO_LINKS
+    paper = linked.document if linked else report.document
     if args.each:
-        places = with_open_blanks(report.document).with_text(draft).places
-        settled = SettledPaper(draft, ReportFacts(chosen.scope), links, places, Author.operator())
+        places = with_open_blanks(paper).places
+        settled = SettledPaper(paper.draft, facts, paper.links, places, Author.operator())
         papers = [_with_own_lists(one, form, chosen) for one in settled.papers()]
         ending = past.ending if args.layout == "own" else "docx"
         return write_each(papers, chosen, args, (write, ending), notices)
-    facts = ReportFacts(chosen.scope)
-    remarks = PaperRemarks(form.text, draft, facts, linked.answer if linked else LinkAnswer())
+    review = PaperReview(paper, facts, args.year, PaperSource.of_text(form.text))
+    remarks = PaperRemarks(form.text, report, review)
     if not form.lists or remarks.has_written_numbers:
-        report = remarks.with_verdicts(report)
-    blanks = OpenBlanks.of(report, draft, facts, links, context.meant)
+        report = replace(report, findings=remarks.findings())
     written, guessed = with_offers(
-        draft, (row for row, _ in blanks.rows), as_plain_numbers=args.accept_suggestions
+        paper.draft, review.blank_rows, as_plain_numbers=args.accept_suggestions
     )
     lists = FilledLists.of(
         form, written, guessed, chosen.scope, takes_offers=args.accept_suggestions
     )
     layout = write(lists.draft, args.out, highlighted=lists.highlighted)
-    notices += remarks.add_comments_to(args.out, blanks, lists.draft) if args.comments else []
+    notices += remarks.add_comments_to(args.out, lists.draft) if args.comments else []
     left_out, left = past.left_out if layout == "standard" else (), left_in(town, args.year)
     if args.json:
         more = {"unwritten": left.as_json(), "left_out": left_out, "notices": notices}
-        result = _with_linked(document(report, context, args.out), linked)
+        result = add_linked_to(document(report, context, args.out), linked)
         result["layout"] = layout
         for entry, place in zip(result["open"], report.open, strict=True):
-            entry.update(_offers_json(blanks.row_at(place), is_accepted=args.accept_suggestions))
+            entry.update(_offers_json(remarks.row_at(place), is_accepted=args.accept_suggestions))
         placed = _in_plain_offsets(lists.add_to(result) | remarks.as_json(), past, args.file)
         print_json(placed | chosen.as_json() | more)
     else:
         print_line(str(chosen))
         print_summary(report, context, args.out, linked, lists, is_tidied=layout == "standard")
         lists.print()
-        _print_open(report, blanks, is_accepted=args.accept_suggestions)
+        _print_open(report, remarks, is_accepted=args.accept_suggestions)
         remarks.print(*(f"没有带过来  {thing}" for thing in left_out), *notices)
         warn_of_unwritten(left)
     has_remark = linked and linked.answer.remarks
@@ -205,14 +199,14 @@ def _with_own_lists(paper: PaperForOne, form: OpenedForm, chosen: ChosenScope) -
 
 
 def _fill(
-    past: UploadedReport, form: OpenedForm, chosen: ChosenScope, args: argparse.Namespace
+    past: UploadedReport, form: OpenedForm, facts: ReportFacts, args: argparse.Namespace
 ) -> tuple[RenewedText, ReportContext, list[str]]:
     """Return the filled text, what was counted for it, and the notices so far."""
     job = template_job(past.text, args.year, is_own_file=past.is_word_file, is_asked=args.renew)
-    labelled = SubjectColumns(ReportFacts(chosen.scope), Author.operator()).edits
+    labelled = SubjectColumns(facts, Author.operator()).edits
     job = replace(job, labelled=labelled)
-    report, context = renew_for(chosen.scope, args.year, form.document, job)
-    notices = [*filter(None, (past.notice, reduced_notice())), *chosen.notices]
+    report, context = renew_for(facts, args.year, form.document, job)
+    notices = [*filter(None, (past.notice, reduced_notice()))]
     notices += filter(None, [hidden_content_notice(past.package)]) if past.is_word_file else ()
     has_edits = form.lists or report.edits
     if job.renews is False and not has_edits:
@@ -273,34 +267,6 @@ def _in_plain_offsets(document: dict[str, Any], past: UploadedReport, file: Path
     return document
 
 
-def _with_linked(document: dict[str, Any], linked: LinkedRenewal | None) -> dict[str, Any]:
-    """Return the document with the places that a model's links have filled among the bound."""
-    if linked is None:
-        return document
-    bound = [*document["bound"]]
-    for (start, end), value in linked.filled.items():
-        amount, is_total = (
-            value.value.mention.amount,
-            value.exact is None and value.value.fact.total,
-        )
-        bound.append(
-            {
-                "start": start,
-                "end": end,
-                "figure": value.value.fact.key if is_total else None,
-                "value": as_json(amount.value) if amount else value.value.mention.words,
-                "unit": amount.unit if amount else "",
-                "claim": value.value.name,
-                "filter": {},
-                "beside": [],
-                "linked_by": "model",
-            }
-        )
-    in_order = sorted(bound, key=lambda one: one["start"])
-    answer = answer_json(linked.answer)
-    return document | {"bound": in_order, "answer": answer}
-
-
 def build_document(draft: Draft, past: UploadedReport, highlighted: Spans = ()) -> Paper:
     """Build the same document as the web page does, with the past report's pictures and layout."""
     opens = [(place.start, place.end) for place in open_places(draft)]
@@ -352,10 +318,10 @@ def _offers_json(row: ValueRow | None, *, is_accepted: bool) -> dict[str, Any]:
     return {"offers": listed, "is_written": is_written}
 
 
-def _print_open(report: RenewedText, blanks: OpenBlanks, *, is_accepted: bool) -> None:
+def _print_open(report: RenewedText, remarks: PaperRemarks, *, is_accepted: bool) -> None:
     cells = {cell.start: cell.name for table in form_cells(report.template) for cell in table}
     for place in report.open:
-        row = blanks.row_at(place)
+        row = remarks.row_at(place)
         clause = row.before.rpartition("，")[2][-MAX_CLAUSE_CHARS:] if row else ""
         name, offers = cells.get(place.start) or clause + place.text, row.offers if row else ()
         if is_accepted and row and row.likely_offer and not row.is_marked:

@@ -16,7 +16,7 @@ from daibiao.ops.parser import Parser
 from daibiao.papers.reports.assistant.fact_sheets import NoSheet
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.tests.cited_town import SPEAKER, a_cited_report, with_numbers
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.writing.sheet.incoming import UnusableAnswer
 from tests.support.builders import a_county, a_township
 from tests.support.chat_server import ChatServer, Reply, error_reply

@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.papers.meetings.drafts import MeetingDraft, day_or_blank
 from daibiao.papers.meetings.facts import MeetingFacts
 from daibiao.papers.reports.drafts.draft import Draft as ReportText
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.export.typeset import paper_of
 from daibiao.papers.reports.facts.scope import ReportScope

@@ -51,7 +51,7 @@ from daibiao.papers.reports.links import Link, LinkAuthor, Operand
 from daibiao.papers.reports.models import KeptFinding, Report
 from daibiao.papers.reports.queries import draft_of_report, dress_of, load_report_context, period_of
 from daibiao.papers.reports.review.stored import review_of
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.papers.reports.writing.outlines.last_year_marks import with_edits_unmarked
 from daibiao.papers.reports.writing.sentences.catalogue import subjects

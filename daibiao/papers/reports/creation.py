@@ -16,7 +16,7 @@ from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.checking.linking import link_numbers
 from daibiao.papers.reports.drafts.compose import RenewalOptions, is_template
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, Draft, Paragraph, chip
@@ -237,7 +237,7 @@ def _initial_draft(
         return NO_TEMPLATE, _from_records(start, scope)
     facts = ReportFacts(scope)
     job = replace(start.job, labelled=SubjectColumns(facts, by).edits)
-    composed, _ = renew_for(scope, start.year, form.document, job)
+    composed, _ = renew_for(facts, start.year, form.document, job)
     draft, reported = composed.draft, parse(composed.template).reported_year() or start.year
     is_past = (reported < start.year and not scope.is_several_years) or MARK in draft.text
     if is_past and job.renews is not False and not is_template(composed.template):
@@ -266,6 +266,6 @@ def _from_earlier(report: Report, year: int, scope: ReportScope) -> DraftedPaper
         return draft_paper(form, replace(scope, row=report.row))
     scope = replace(scope, register_slug=report.book, row=report.row)
     facts = ReportFacts(replace(scope, period=period_for(form, scope)) if form else scope)
-    draft = renew_report(facts.scope, year, earlier)
+    draft = renew_report(facts, year, earlier)
     draft = carry_over(earlier, draft, facts, None if form and form.books else form)
     return DraftedPaper(with_shortcomings_marked(draft) if report.year < year else draft, facts)

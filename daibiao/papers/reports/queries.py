@@ -17,7 +17,7 @@ from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.from_earlier import EarlierReport
 from daibiao.papers.reports.drafts.rounding import with_bare_numbers
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.export.letterhead import ReportLetterhead
 from daibiao.papers.reports.export.templates import text_of_template

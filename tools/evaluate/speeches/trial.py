@@ -13,7 +13,7 @@ from daibiao.core.places.queries import period_of
 from daibiao.papers.reports.assistant.fact_sheets import PASTED, CurrentFactSheet
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.number_links import carry_notes
+from daibiao.papers.reports.checking.linking import carry_notes
 from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.facts.period_facts import PeriodFacts
 from daibiao.papers.reports.facts.scope import ReportScope

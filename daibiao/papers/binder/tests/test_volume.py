@@ -20,7 +20,7 @@ from daibiao.papers.binder.evidence import Scope, find_incomplete_events, gather
 from daibiao.papers.binder.news import narrative_of
 from daibiao.papers.binder.output import NothingToBind, write_record_sheet, write_volume
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored
 from daibiao.papers.reports.facts.noted_stories import set_parts
 from daibiao.papers.reports.models import Edition, RecordNote, Report
 from daibiao.papers.reports.queries import draft_of_report

@@ -14,7 +14,7 @@ from daibiao.core.registers.author import Author, NotAllowed
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.checking.linking import link_numbers
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.drafts.recipe import ParagraphLength

@@ -17,11 +17,6 @@ from daibiao.papers.reports.assistant.fact_sheets import (
     has_fact_sheet,
 )
 from daibiao.papers.reports.assistant.revision_orders import last_order
-from daibiao.papers.reports.assistant.revisions.chip_restore import (
-    RevisedParagraph,
-    apply_revisions,
-    relink,
-)
 from daibiao.papers.reports.assistant.revisions.comparison import (
     DraftComparison,
     ParagraphChange,
@@ -33,6 +28,11 @@ from daibiao.papers.reports.assistant.revisions.matching import likeness
 from daibiao.papers.reports.assistant.revisions.order import RevisionOrder, fingerprints_of
 from daibiao.papers.reports.assistant.revisions.outline import spoken_length
 from daibiao.papers.reports.assistant.revisions.placeholders import PrivacyPlaceholders
+from daibiao.papers.reports.assistant.revisions.revised_paragraphs import (
+    RevisedParagraph,
+    apply_revisions,
+    relink,
+)
 from daibiao.papers.reports.assistant.revisions.text_comparison import (
     NotPlaced,
     compare_text,
@@ -40,7 +40,7 @@ from daibiao.papers.reports.assistant.revisions.text_comparison import (
 )
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.number_links import link_numbers
+from daibiao.papers.reports.checking.linking import link_numbers
 from daibiao.papers.reports.drafts.citation_marks import without_citations
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import (

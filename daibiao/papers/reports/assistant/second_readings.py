@@ -1,7 +1,6 @@
 """请大模型复核 for a stored report: word the request, and take in the answer."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from django.db import transaction
 
@@ -18,13 +17,13 @@ from daibiao.papers.reports.assistant.linking.request import (
     whole_paper,
 )
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.papers.reports.checking.kept_links import place_links
-from daibiao.papers.reports.checking.linked_blanks import fill_from_links
+from daibiao.papers.reports.checking.linking import with_links
 from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, own_spans
 from daibiao.papers.reports.drafts.sentences import DraftSentence
+from daibiao.papers.reports.editing.fillings import fill_from_links
 from daibiao.papers.reports.editing.storage import (
     UndoableAction,
     store_filled,
@@ -32,7 +31,6 @@ from daibiao.papers.reports.editing.storage import (
 from daibiao.papers.reports.facts.phrase_meanings import guessed_chips
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.links import merge_links
 from daibiao.papers.reports.models import Report, SecondReading
 from daibiao.papers.reports.queries import document_of, draft_of_report
 
@@ -96,19 +94,17 @@ def take_answer(
     report.must_be_written_by(by)
     draft, notes = draft_of_report(report), document_of(report).notes
     with snapshot():
-        reader = reader_of(draft, recent_facts(ReportScope.of_report(report)))
-        read = read_link_answer(answer, questions, reader)
-        links = merge_links(document_of(report).links, read.links)
+        facts = recent_facts(ReportScope.of_report(report))
+        read = read_link_answer(answer, questions, reader_of(draft, facts))
+        linked = with_links(document_of(report), read.links, facts)
         guessed = () if report.form else _guessed_chips(report, draft, notes)
-        filled = fill_from_links(reader, notes, links, guessed, document_of(report).places)
-        # Chips alone are not worth a new version of a text that the chairperson has read.
-        is_read = bool(report.approval) and report.approval_version == report.version
-        if is_read and not filled.fillings:
-            filled = replace(filled, draft=draft)
-        placed = place_links(reader, {**read.links, **filled.marked(links)}, filled.draft)
+        filled = fill_from_links(linked, facts, guessed)
+    # Chips alone are not worth a new version of a text that the chairperson has read.
+    is_read = bool(report.approval) and report.approval_version == report.version
+    document = linked if is_read and not filled.fillings else filled.document
     with transaction.atomic():
         action = UndoableAction(words=filled.summary or "按大模型的对应关联了数字")
-        store_filled(report, filled, placed, by, action)
+        store_filled(report, document, by, action)
         remarks = read.remarks
         if is_unattended and read.notices:
             remarks[UNPLACED] = "；".join(read.notices)

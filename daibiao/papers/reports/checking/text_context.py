@@ -12,7 +12,7 @@ from daibiao.papers.reports.checking.house_style import house_style
 from daibiao.papers.reports.drafts.draft import Draft, chip
 from daibiao.papers.reports.drafts.evidence.parts import all_named_parts
 from daibiao.papers.reports.drafts.from_earlier import NONE_LISTED
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.facts.counted_values import ConfirmedCodes, CountedValues
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts, is_prose

@@ -23,7 +23,6 @@ from daibiao.papers.reports.reader.binding import NumberBinding
 from daibiao.papers.reports.reader.tables.column_sums import COLUMN_SUM, column_sums
 from daibiao.papers.reports.uploads.renewing.captions import caption_edits
 from daibiao.papers.reports.uploads.renewing.cleanup import cleaning_edits, is_cleaned
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.front_matter import opening_edits
 from daibiao.papers.reports.uploads.renewing.last_years import (
     MARK,
@@ -35,6 +34,7 @@ from daibiao.papers.reports.uploads.renewing.last_years import (
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.papers.reports.uploads.renewing.numbers import bindings_of, number_edit
 from daibiao.papers.reports.uploads.renewing.period_words import is_same_part_of_year, time_edits
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.redundant_findings import drop_redundant_findings
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.rough_shares import rough_share_edits

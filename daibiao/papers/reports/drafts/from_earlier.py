@@ -18,12 +18,12 @@ from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.reader.binding import NumberBinding
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
 from daibiao.papers.reports.uploads.renewing.period_words import (
     find_stale_times,
     is_same_part_of_year,
 )
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import factor_of
 from daibiao.text.prose.document import parse

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.fixes import explain_mark
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.text.documents.paper import Part
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.quantities.blanks import find_name_blanks, with_whole_days

@@ -7,10 +7,8 @@ from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.checking.kept_links import place_links
-from daibiao.papers.reports.checking.linked_blanks import fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
-from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
+from daibiao.papers.reports.checking.linking import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
 from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.checking.terms import ReadText
@@ -24,6 +22,7 @@ from daibiao.papers.reports.drafts.sentences import (
     sentences_of,
     split_sentences,
 )
+from daibiao.papers.reports.editing.fillings import fill_as_chosen
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,
@@ -33,7 +32,7 @@ from daibiao.papers.reports.editing.storage import (
 from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.links import Link, merge_links
+from daibiao.papers.reports.links import Link
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report
 
@@ -116,14 +115,9 @@ def choose_link(
         place, reader = find_place(report, *value)
         if link.operands and resolve(link, place.mention, reader.period.records) is None:
             raise Refused("这条依据已经没有这个数了，没有改动。请另选一条。")
-        document, chosen = document_of(report), {place.key: link}
-        filled = fill_as_chosen(
-            reader, document.notes, document.links, chosen, template=document.places
-        )
-        chosen |= filled.marked(merge_links(document.links, chosen))
-        links = place_links(reader, chosen, filled.draft)
+        filled = fill_as_chosen(document_of(report), reader.period.book.facts, {place.key: link})
     action = UndoableAction(words=f"改了“{place.mention.words}”的依据")
-    store_filled(report, filled, links, by, action)
+    store_filled(report, filled.document, by, action)
 
 
 def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book: FactBook) -> Draft:

@@ -14,9 +14,7 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.lib.starred_text import require_no_new_masks
-from daibiao.papers.reports.checking.kept_links import place_links
-from daibiao.papers.reports.checking.linked_blanks import FilledDraft
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.linking import links_in
 from daibiao.papers.reports.drafts.chip_values import ChipChange, outdated_chips, verify_chips
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
@@ -34,6 +32,7 @@ from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import valid_citation
 from daibiao.papers.reports.facts.typed_values import keep_typed_values
+from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import document_of, draft_of_report, load_report_context
 
@@ -274,18 +273,13 @@ def log_report_event(report: Report, verb: str, by: Author, change: dict[str, An
 def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
     """Save a small edit without losing the links of the other values in its sentence."""
     document, facts = document_of(report), recent_facts(ReportScope.of_report(report))
-    links = place_links(reader_of(document.draft, facts), document.links, after)
+    links = links_in(after, document, facts)
     write_draft(report, version, after, by, UndoableAction(words=did), links=links)
 
 
-def store_filled(
-    report: Report,
-    filled: FilledDraft,
-    links: Sequence[ValueLink],
-    by: Author,
-    action: UndoableAction,
-) -> None:
+def store_filled(report: Report, filled: Document, by: Author, action: UndoableAction) -> None:
     """Store a filled text with its links. If no word has changed, the text keeps its version."""
+    links = changed_links(document_of(report), filled)
     if filled.draft == draft_of_report(report):
         store_links(report, links, by, action.words)
     else:
@@ -293,3 +287,9 @@ def store_filled(
         write_draft(
             report, version, filled.draft, by, action, is_verified=True, own=notes, links=links
         )
+
+
+def changed_links(before: Document, after: Document) -> list[ValueLink]:
+    """Return the links that give `before` those of `after`; one by the program removes a link."""
+    gone = (one for one in before.linked_values if one.key not in after.links)
+    return [*(replace(one, link=Link(LinkAuthor.PROGRAM)) for one in gone), *after.linked_values]

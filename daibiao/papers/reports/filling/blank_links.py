@@ -6,7 +6,6 @@ from dataclasses import replace
 from daibiao.figures.subjects import Subject
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.linked_blanks import BlankFilling
 from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.blanks import (
     COLUMN,
@@ -19,6 +18,7 @@ from daibiao.papers.reports.drafts.blanks import (
 from daibiao.papers.reports.drafts.chip_values import number_of
 from daibiao.papers.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.papers.reports.drafts.fields import TemplatePlace
+from daibiao.papers.reports.editing.fillings import BlankFilling
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for, figures_countable_for
 from daibiao.papers.reports.facts.scope import SUBJECT_MODELS
 from daibiao.papers.reports.reader.tables.form_cells import CellKind, missing_percent_sign

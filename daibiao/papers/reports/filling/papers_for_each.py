@@ -33,7 +33,7 @@ from daibiao.papers.reports.drafts.draft import Chip, Draft, Piece, chip_and_uni
 from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.fields import TemplatePlace, follow_fields
 from daibiao.papers.reports.drafts.open_places import OpenPlace, open_places
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
 from daibiao.papers.reports.editing.storage import store_fields, write_draft
 from daibiao.papers.reports.facts.citations import Citation

@@ -13,22 +13,22 @@ from daibiao.figures.codes import figure_of, of_subject, require_figure, subject
 from daibiao.figures.figure import Figure, Kind
 from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.kept_links import place_links
-from daibiao.papers.reports.checking.linked_blanks import (
+from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.linking import with_links, with_values
+from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.drafts.blanks import COLUMN, FOR_ALL, TemplateBlanks
+from daibiao.papers.reports.drafts.document import Document
+from daibiao.papers.reports.drafts.draft import Draft
+from daibiao.papers.reports.drafts.fields import follow_fields
+from daibiao.papers.reports.editing.fillings import (
     fill_as_chosen,
     fill_from_links,
     without_fillings,
 )
-from daibiao.papers.reports.checking.linked_values import resolve
-from daibiao.papers.reports.checking.number_links import carry_notes
-from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
-from daibiao.papers.reports.drafts.blanks import COLUMN, FOR_ALL, TemplateBlanks
-from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
-from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     annotate,
+    changed_links,
     store_fields,
     store_links,
     write_draft,
@@ -41,6 +41,7 @@ from daibiao.papers.reports.filling.lists.following import follow_lists
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.models import Report, StatedFact
 from daibiao.papers.reports.queries import document_of, draft_of_report
+from daibiao.papers.reports.reader.binding import link_to
 from daibiao.papers.reports.review.ranked_counts import CountRanker
 from daibiao.papers.reports.review.value_rows import RowGone
 from daibiao.papers.reports.scopes.paragraph_scope import (
@@ -56,7 +57,7 @@ from daibiao.papers.reports.totals.term_totals import (
     statement_of,
     years_in,
 )
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.values import format_number
 
 _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代表之家"}
@@ -85,7 +86,7 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
         raise Refused("照台账起草的和定过稿的，不能再改写谁和统计期间，请另填一份。")
     before = ReportScope.of_report(report)
     with snapshot():
-        draft, notes, placed = _refilled(report, scope, by)
+        refilled = _refilled(report, scope, by)
     with transaction.atomic():
         did = "改了写谁和统计期间"
         annotate(report, lambda old: replace(old, fields=(*old.places,), scopes={}), by, did)
@@ -101,36 +102,27 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
             is_for_each=report.is_for_each and scope.register_slug == before.register_slug,
         )
         # No undo: it would bring back the numbers without their scope.
-        write_draft(report, version, draft, by, None, is_verified=True, own=notes, links=placed)
+        draft, notes, links = refilled.draft, refilled.notes, refilled.linked_values
+        write_draft(report, version, draft, by, None, is_verified=True, own=notes, links=links)
         follow_lists(report, by)
 
 
-def _refilled(
-    report: Report, scope: ReportScope, by: Author
-) -> tuple[Draft, list[MarginNote], list[ValueLink]]:
-    """Return the report's text, notes and links as they are for another scope."""
-    before = ReportScope.of_report(report)
-    reader = reader_of(draft_of_report(report), recent_facts(before))
-    document = document_of(report)
-    earlier, template = document.links, document.places
-    draft, notes = without_fillings(reader, document_of(report).notes, earlier, template)
-    typed = _typed_for_one(draft, report) if before != scope else {}
-    links, facts = links_for(earlier, before, scope), ReportFacts(scope)
+def _refilled(report: Report, scope: ReportScope, by: Author) -> Document:
+    """Return the report's document as it is for another scope."""
+    before, facts = ReportScope.of_report(report), ReportFacts(scope)
+    document = without_fillings(document_of(report), recent_facts(before))
+    typed = _typed_for_one(document) if before != scope else {}
+    links = links_for(document.links, before, scope)
+    document = with_links(replace(document, fields=(*document.places,)), links, facts)
     if before.subject != scope.subject:
         # First, since a blank behind the former's name would get the former's number.
-        unnamed = _without_name(draft, before.subject_name, report)
-        links = {one.key: one.link for one in place_links(reader_of(draft, facts), links, unnamed)}
-        draft, notes = unnamed, carry_notes(notes, draft, unnamed)
-    titled = with_quarter(draft, before.period, scope.period)
-    draft, notes = titled, carry_notes(notes, draft, titled)
-    reader = reader_of(draft, facts)
-    draft, notes, links = _filled(reader, notes, links)
-    own = draft
+        document = with_values(document, _without_name(document, before), facts)
+    titled = with_quarter(document.draft, before.period, scope.period)
+    document = _filled(with_values(document, titled, facts), facts)
     if before.subject != scope.subject:
-        own = _with_columns_of(draft, report, SubjectColumns(facts, by))
-    own = _with_typed_marked(own, report, typed)
-    draft, notes = own, carry_notes(notes, draft, own)
-    return draft, notes, place_links(reader, links, draft)
+        own = _with_columns_of(document, before, SubjectColumns(facts, by))
+        document = with_values(document, own, facts)
+    return with_values(document, _with_typed_marked(document, typed), facts)
 
 
 def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
@@ -157,13 +149,13 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
                     chosen[place.key] = replace(narrowed, linker=LinkAuthor.CLERK, is_in_bulk=True)
                 else:
                     chosen[place.key] = Link(LinkAuthor.CLERK, is_in_bulk=True)
-        notes, template = document_of(report).notes, document_of(report).places
-        filled = fill_as_chosen(reader, notes, earlier, chosen, template=template)
+        filled = fill_as_chosen(document_of(report), reader.period.book.facts, chosen).document
         # A blank with the clerk's "no record" would get no offers.
         after = reader_of(filled.draft, reader.period.book.facts).places
+        emptied = {key for key in chosen if key in after and after[key].is_blank}
         links = [
-            replace(one, link=Link(LinkAuthor.PROGRAM)) if after[one.key].is_blank else one
-            for one in place_links(reader, chosen | filled.marked(chosen), filled.draft)
+            replace(one, link=Link(LinkAuthor.PROGRAM)) if one.key in emptied else one
+            for one in changed_links(document_of(report), filled)
         ]
     words, stored = "改了一段的统计范围", {index: scope.stored}
     with transaction.atomic():
@@ -175,50 +167,49 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
         store_links(report, links, by, words)
 
 
-def _without_name(draft: Draft, name: str, report: Report) -> Draft:
+def _without_name(document: Document, former: ReportScope) -> Draft:
     """Return the draft with a blank again where the former subject's name had filled one."""
-    if report.book not in _NAME_BLANKS:
+    draft, name = document.draft, former.subject_name
+    if former.register_slug not in _NAME_BLANKS:
         return draft
-    own_name = (ReportScope.of_report(report).subject, NAME)
-    for blank in reversed(_template_of(draft, report).blanks):
-        if blank.chip and cited_column(blank.chip.code) == own_name:
+    for blank in reversed(_template_of(document).blanks):
+        if blank.chip and cited_column(blank.chip.code) == (former.subject, NAME):
             draft = draft.changed(blank.start, blank.end, [blank.mark])
-    places = follow_fields(document_of(report).places, draft_of_report(report).text, draft.text)
+    places = follow_fields(document.places, document.draft.text, draft.text)
     blanks = (place for place in sorted(places, reverse=True) if place.blank and name)
     for place in blanks:
         start = draft.text.find(
             name, max(0, place.start - len(name) + 1), place.end + len(name) - 1
         )
         if start >= 0 and not draft.chips_in(start, start + len(name)):
-            draft = draft.changed(start, start + len(name), [_NAME_BLANKS[report.book]])
+            draft = draft.changed(start, start + len(name), [_NAME_BLANKS[former.register_slug]])
     return draft
 
 
-def _template_of(draft: Draft, report: Report) -> TemplateBlanks:
-    """Return the blanks of a draft that was made from the report's."""
-    places = follow_fields(document_of(report).places, draft_of_report(report).text, draft.text)
-    return TemplateBlanks(draft, places, ())
+def _template_of(document: Document) -> TemplateBlanks:
+    return TemplateBlanks(document.draft, document.places, ())
 
 
-def _typed_for_one(unfilled: Draft, report: Report) -> dict[tuple[int, int], str]:
+def _typed_for_one(unfilled: Document) -> dict[tuple[int, int], str]:
     """Return the text typed into blanks not shared by all copies, by span in the template."""
-    blanks = (one for one in _template_of(unfilled, report).blanks if one.link != FOR_ALL)
+    blanks = (one for one in _template_of(unfilled).blanks if one.link != FOR_ALL)
     return {one.in_template: one.words for one in blanks if not (one.chip or one.is_empty)}
 
 
-def _with_typed_marked(draft: Draft, report: Report, typed: Mapping[tuple[int, int], str]) -> Draft:
-    for blank in reversed(_template_of(draft, report).blanks):
+def _with_typed_marked(document: Document, typed: Mapping[tuple[int, int], str]) -> Draft:
+    draft = document.draft
+    for blank in reversed(_template_of(document).blanks):
         is_marked = UNCHECKED in blank.words or draft.text.startswith(UNCHECKED, blank.end)
         if typed.get(blank.in_template) == blank.words and not is_marked:
             draft = draft.changed(blank.end, blank.end, [UNCHECKED])
     return draft
 
 
-def _with_columns_of(draft: Draft, report: Report, columns: SubjectColumns) -> Draft:
+def _with_columns_of(document: Document, before: ReportScope, columns: SubjectColumns) -> Draft:
     """Return the draft with the new subject's details (name, village…) in place of the old."""
-    former, subject = ReportScope.of_report(report).subject, columns.scope.subject
-    template = _template_of(draft, report)
-    readers = (SubjectColumns(recent_facts(ReportScope.of_report(report))), columns)
+    former, subject = before.subject, columns.scope.subject
+    draft, template = document.draft, _template_of(document)
+    readers = (SubjectColumns(recent_facts(before)), columns)
     found = (one for reader in readers for one in reader.labelled_blanks(template.draft.text))
     labelled = {one[0]: one[2:] for one in found}
     for blank in reversed(template.blanks):
@@ -259,20 +250,17 @@ def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str
     return kept
 
 
-def _filled(
-    reader: PaperReader, notes: list[MarginNote], links: Links
-) -> tuple[Draft, list[MarginNote], dict[str, Link]]:
-    """Fill blanks from `links` or a certain figure; return the draft, its notes and links."""
+def _filled(document: Document, facts: ReportFacts) -> Document:
+    """Return the document with its blanks filled from their links, or from a certain figure."""
+    reader = reader_of(document.draft, facts)
     blanks = (place for place in reader.places.values() if place.is_blank)
     figures = {place.key: reader.figure_at(place) for place in blanks}
-    own = {
-        key: Link(LinkAuthor.PROGRAM, (Operand(figure.names[0].key),))
+    certain = {
+        key: link_to(figure.names[0].key)
         for key, figure in figures.items()
         if figure.is_certain and not figure.why
     }
-    filled = fill_from_links(reader, notes, own | dict(links))
-    marked = filled.marked(own | dict(links))
-    return filled.draft, filled.notes, {key: marked.get(key, link) for key, link in links.items()}
+    return fill_from_links(document, facts, certain=certain).document
 
 
 @dataclass(frozen=True)

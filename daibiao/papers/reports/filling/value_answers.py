@@ -7,12 +7,11 @@ from django.db import transaction
 
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
-from daibiao.papers.reports.checking.kept_links import place_links
-from daibiao.papers.reports.checking.linked_blanks import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.paper_reader import PaperReader
 from daibiao.papers.reports.drafts.blanks import TemplateBlanks, remembered
 from daibiao.papers.reports.drafts.fields import TemplatePlace
+from daibiao.papers.reports.editing.fillings import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.editing.storage import (
     DraftConflict,
     UndoableAction,
@@ -28,7 +27,7 @@ from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.review.value_rows import SUGGESTED, RowGone, ValueRow, ValueState
 from daibiao.papers.reports.scopes.subject_columns import SubjectColumns
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.values import with_typed_number
 
 OPERAND = "="  # before a fact's key and its selector, in place of an offer's key
@@ -79,20 +78,16 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
         document = document_of(report)
         typed, places = _written_and_linked(review, rows, answers, by)
         named |= answers.linked.keys()
-        filled, links = None, []
-        if new or typed:
-            earlier = document.links
-            filled = fill_as_chosen(
-                reader, document.notes, earlier, new, typed, template=review.document.places
-            )
-            links = place_links(reader, earlier | new | filled.marked(new), filled.draft)
+        filled = fill_as_chosen(document, review.facts, new, typed) if new or typed else None
     action = UndoableAction(words=_describe(filled.fillings if filled else (), len(named)))
     with transaction.atomic():
         if places != {*document.places}:
             annotate(report, lambda old: old.with_places(places), by, action.words)
         if filled:
-            store_filled(report, filled, links, by, action)
-            keep_typed_values(report, filled.draft.text, by, _typed_phrases(rows, answers, reader))
+            store_filled(report, filled.document, by, action)
+            keep_typed_values(
+                report, filled.document.draft.text, by, _typed_phrases(rows, answers, reader)
+            )
     return len(named)
 
 
@@ -132,6 +127,9 @@ def _written_and_linked(
 
     What was entered for a single row overrides a link given for its blank.
     """
+    written = [*_written(rows, answers, review.draft.text)]
+    if not answers.linked:
+        return written, _places_after(review, answers)
     linker = BlankLinker(template_of(review), SubjectColumns(review.facts, by))
     linked = [
         one
@@ -139,7 +137,7 @@ def _written_and_linked(
         if not any(row.start < one.end and one.start < row.end for row in rows)
     ]
     places = linker.places(_places_after(review, answers), answers.linked)
-    return [*_written(rows, answers, review.reader.draft.text), *linked], places
+    return [*written, *linked], places
 
 
 def _chosen_links(

@@ -1,34 +1,33 @@
 """Check a paper that was written elsewhere against the records. Nothing is stored."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from functools import cached_property
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Self
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
-from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
-from daibiao.papers.reports.assistant.linking.request import LinkQuestions
-from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.check_results import (
     CheckedSentence,
     CheckedValue,
     ProblemLevel,
     ValueVerdict,
 )
-from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.linking import with_links
 from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.drafts.citation_marks import without_marks
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.parsing import UploadedReport, parse_file, plain_document
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
 from daibiao.papers.reports.drafts.sentences import MAX_SENTENCE_CHARS, sentences_of
 from daibiao.papers.reports.drafts.tidying import as_written
 from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.links import Links
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.text.documents import docx
 from daibiao.text.documents.word_comments import Annotation, NotCommentable, add_comments
 from daibiao.text.proofreading.facts import BoundNumber, Mismatch
@@ -46,32 +45,25 @@ _LEVEL_WORDS = {ProblemLevel.ERROR: "不符", ProblemLevel.LOOK: "请看一看"}
 class VerifiedPaper:
     """An uploaded paper checked against the records, without being stored.
 
-    `remarks` say what was not read, and whether the paper seems to be of another year. With a
-    model's reply in `answer`, its values are compared by the links in that.
+    `notices` say what was not read, and whether the paper seems to be of another year.
     """
 
     upload: UploadedReport
-    draft: Draft
-    facts: ReportFacts
-    remarks: tuple[str, ...] = ()
-    answer: LinkAnswer = field(default_factory=LinkAnswer)
+    review: PaperReview
+    notices: tuple[str, ...] = ()
 
-    @cached_property
+    @property
+    def draft(self) -> Draft:
+        return self.review.draft
+
+    @property
     def sentences(self) -> tuple[CheckedSentence, ...]:
-        notes, answer = unmarked_notes(sentences_of(self.draft)), self.answer
-        return check_draft(self.draft, notes, FactBook(self.facts), answer.readings, answer.links)
+        return self.review.sentences
 
-    @property
-    def notices(self) -> tuple[str, ...]:
-        return (*self.remarks, *self.answer.notices)
-
-    @property
-    def linking(self) -> UnstoredLinking:
-        return UnstoredLinking(self.draft, self.facts)
-
-    def with_answer(self, answer: str, questions: LinkQuestions | None = None) -> VerifiedPaper:
-        """Return a copy that is checked by the links in a model's reply. Raises UnusableAnswer."""
-        return replace(self, answer=self.linking.read(answer, questions))
+    def linked(self, links: Links, readings: Mapping[str, str]) -> Self:
+        """Return a copy that is checked by a model's `links`, with its remarks on sentences."""
+        document = with_links(self.review.document, links, self.review.facts)
+        return replace(self, review=replace(self.review, document=document, readings=readings))
 
     @property
     def doubted(self) -> list[CheckedSentence]:
@@ -172,4 +164,5 @@ def _verified(upload: UploadedReport, draft: Draft, facts: ReportFacts) -> Verif
     year = parse(draft.text).reported_year(Basis.STATED)
     if year and year != facts.scope.year and not facts.scope.is_several_years:
         notices.insert(0, f"稿子写的像是{year}年的工作，对照的却是{facts.scope.year}年的台账")
-    return VerifiedPaper(upload, draft, facts, tuple(notices))
+    document = Document(draft, notes=(*unmarked_notes(sentences_of(draft)),))
+    return VerifiedPaper(upload, PaperReview(document, facts, facts.scope.year), tuple(notices))

@@ -28,7 +28,7 @@ def converted(paragraphs: Paragraphs, remarks: Mapping[str, str]) -> Paragraphs:
     """Return stored paragraphs with today's notes. `remarks` are by their sentence's identity."""
     if not (remarks or any(paragraph.get("margin") for paragraph in paragraphs)):
         return paragraphs
-    from daibiao.papers.reports.drafts import margin_notes, sentences, serialization  # noqa: PLC0415 - every start loads the migrations
+    from daibiao.papers.reports.drafts import margin_notes, sentences, signed_text  # noqa: PLC0415 - every start loads the migrations
 
     bare = [{key: one[key] for key in one if key != "margin"} for one in paragraphs]
     notes = [
@@ -36,7 +36,7 @@ def converted(paragraphs: Paragraphs, remarks: Mapping[str, str]) -> Paragraphs:
         for index, one in enumerate(paragraphs)
         for note in one.get("margin", ())
     ]
-    present = sentences.sentences_of(serialization.from_stored(bare))
+    present = sentences.sentences_of(signed_text.from_stored(bare))
     comments = []
     for sentence in present:
         if remark := remarks.get(sentence.identity):

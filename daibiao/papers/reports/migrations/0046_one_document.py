@@ -13,7 +13,7 @@ import daibiao.papers.reports.models
 
 def as_tree(paragraphs: list[dict[str, Any]], places: list[list[Any]]) -> dict[str, Any]:
     """Return the tree of flat paragraphs with their notes, and of places by offset."""
-    from daibiao.papers.reports.drafts import document, fields, margin_notes, serialization, tree  # noqa: PLC0415 - every start loads the migrations
+    from daibiao.papers.reports.drafts import document, fields, margin_notes, signed_text, tree  # noqa: PLC0415 - every start loads the migrations
 
     names = ("start", "end", "before", "is_left", "is_declined", "blank", "link", "is_held")
     named = (dict(zip(names, place, strict=False)) for place in places)
@@ -28,7 +28,7 @@ def as_tree(paragraphs: list[dict[str, Any]], places: list[list[Any]]) -> dict[s
         for index, paragraph in enumerate(paragraphs)
         for note in paragraph.get("margin", ())
     )
-    draft = serialization.from_stored(paragraphs)
+    draft = signed_text.from_stored(paragraphs)
     return tree.dump_document(document.Document(draft, tuple(marked), tuple(notes)))
 
 

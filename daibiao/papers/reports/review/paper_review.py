@@ -31,7 +31,7 @@ from daibiao.papers.reports.drafts.open_places import OpenPlace, open_places, pl
 from daibiao.papers.reports.drafts.sections import outlook_start
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import DraftSentence, is_generated, sentences_of
-from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL
+from daibiao.papers.reports.drafts.table_totals import WRONG_TOTAL, wrong_totals
 from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.name_check import resident_names, unrecorded_names
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -97,7 +97,7 @@ class PaperReview:
 
     @cached_property
     def chips(self) -> tuple[ShownChip, ...]:
-        return tuple(shown_chips(self.draft, self._context))
+        return tuple(shown_chips(self.draft, self._context)) if self.draft.chips else ()
 
     @property
     def changed(self) -> tuple[ShownChip, ...]:
@@ -221,7 +221,8 @@ class PaperReview:
     def rows(self) -> list[ValueRow]:
         """A row for each blank and each value outside generated text; first those to settle."""
         blanks = {offset for blank in self._blanks for offset in range(blank.start, blank.end)}
-        wrong = {one.finding.start for one in self.heeded if one.finding.kind == WRONG_TOTAL}
+        sums = remarks_on(self.draft, wrong_totals(self.draft), dismissed=self.dismissed)
+        wrong = {r.finding.start for r in sums if r.finding.kind == WRONG_TOTAL and not r.is_kept}
         rows = [*self.blank_rows]
         for row in written_rows(self.reader, self.finder, self.sentences):
             if blanks.isdisjoint(range(row.start, row.end)):

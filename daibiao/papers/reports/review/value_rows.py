@@ -21,7 +21,7 @@ from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import town_setting
 from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links
 from daibiao.papers.reports.review.offers import OfferFinder, ValueOffer
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.periods import read_period
 

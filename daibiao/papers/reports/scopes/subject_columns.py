@@ -28,8 +28,8 @@ from daibiao.papers.reports.reader.tables.form_cells import (
 )
 from daibiao.papers.reports.scopes.row_owners import first_owner, owners_by_label
 from daibiao.papers.reports.scopes.title_quarter import quarter_edits
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.papers.reports.uploads.renewing.subject_names import find_subject_blanks
 from daibiao.text.prose.quantities.blanks import find_name_blanks
 

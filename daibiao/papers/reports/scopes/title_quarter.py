@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.periods import quarter_of
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.prose.quantities.blanks import BLANK_QUARTER
 

@@ -16,7 +16,7 @@ from daibiao.papers.reports.drafts.list_rows import (
     row_code,
     split_cells,
 )
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.facts.kinds import KINDS
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import NOTE, ReportFacts, valid_citation

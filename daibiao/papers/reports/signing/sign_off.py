@@ -22,7 +22,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.note_findings import TO_READ
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored, from_stored
 from daibiao.papers.reports.editing.settling import Settled, find_settled, settle
 from daibiao.papers.reports.editing.storage import DraftConflict, log_report_event
 from daibiao.papers.reports.export.file_plan import CannotCarry

@@ -201,5 +201,5 @@ def test_a_sentence_can_give_way_to_this_years_on_its_subject(facts: ReportFacts
 def test_no_total_is_filled_in_beside_another_place(
     facts: ReportFacts, words: str, *, is_filled: bool
 ) -> None:
-    composed, _ = renew_for(facts.scope, 2025, plain_document(TITLE + words))
+    composed, _ = renew_for(facts, 2025, plain_document(TITLE + words))
     assert ("XX" not in composed.text) is is_filled

@@ -11,7 +11,7 @@ import pytest
 from daibiao.core.people.models import Mandate, Person
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, FactTotal
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
+from daibiao.papers.reports.checking.linking import carry_notes, link_numbers
 from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.checking.period_records import period_records
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph

@@ -8,7 +8,7 @@ import pytest
 from daibiao.papers.reports.drafts.compose import compose
 from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.renewal_helpers import renew, sample_context
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.values import FigureValue, format_number
 
 

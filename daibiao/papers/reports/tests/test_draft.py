@@ -14,7 +14,7 @@ from daibiao.papers.reports.drafts.draft import (
     chip,
     merge_text,
 )
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored, from_stored
 from daibiao.papers.reports.drafts.typed_text import NoDraft, as_lines, from_lines, from_page
 from tests.support.editor_json import sent_draft, sent_lines
 from tests.support.token_lines import read_line

@@ -7,11 +7,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.core.places.models import Township
+from daibiao.ops.link_options import read_answer
 from daibiao.papers.reports.assistant.linking.answer import MAX_LINES, AnswerFault
-from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
 from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.queries import draft_of_report
+from daibiao.papers.reports.tests.asked_paper import AskedPaper
 from daibiao.papers.reports.tests.cited_town import a_cited_report
 from daibiao.papers.reports.tests.drafting import text_of
 from daibiao.papers.reports.tests.small_town import town
@@ -130,7 +131,7 @@ def test_a_filled_query_is_a_chip_that_follows_the_records(town: Township) -> No
 
 @pytest.mark.slow
 def test_the_request_lists_the_registers_in_use(town: Township) -> None:
-    registers = paper_of(town, "讲了2场。").linking.request().text.split("【可以数的台账】\n")[1]
+    registers = paper_of(town, "讲了2场。").request().text.split("【可以数的台账】\n")[1]
     assert (
         f"{BOOK}｜培训时间（日期）；培训类别：实用技术；代表人数（数）；群众人数（数）\n"
         in registers
@@ -151,7 +152,7 @@ def test_the_request_lists_the_registers_in_use(town: Township) -> None:
 def test_the_day_that_opens_an_event_stays_in_the_request(
     town: Township, words: str, blanks: int
 ) -> None:
-    request = paper_of(town, words).linking.request().text
+    request = paper_of(town, words).request().text
     assert len(blanks_of(request)) == blanks
     assert ("6月12日" in request.partition("【稿子】")[2]) is (blanks == 1)
 
@@ -176,12 +177,12 @@ def test_more_than_a_few_unfitting_lines_refuse_the_answer(town: Township) -> No
 def test_an_answer_beyond_the_limit_is_refused(town: Township) -> None:
     paper = paper_of(town, "讲了2场。")
     with pytest.raises(UnusableAnswer, match=f"超过{MAX_LINES}行"):
-        paper.with_answer(answer_to(paper.linking.request().text, "无") * (MAX_LINES + 1))
+        paper.with_answer(answer_to(paper.request().text, "无") * (MAX_LINES + 1))
 
 
 @pytest.fixture(scope="module")
-def linking(recorded_town: Township) -> UnstoredLinking:
-    return paper_of(recorded_town, "讲了9场。").linking
+def linking(recorded_town: Township) -> AskedPaper:
+    return paper_of(recorded_town, "讲了9场。")
 
 
 PIECES = st.sampled_from(
@@ -192,9 +193,11 @@ PIECES = st.sampled_from(
 
 @given(st.lists(PIECES, max_size=10))
 def test_any_query_is_dropped_or_counts_an_offered_register(
-    linking: UnstoredLinking, pieces: list[str]
+    linking: AskedPaper, pieces: list[str]
 ) -> None:
-    read = linking.read(f"{linking.questions().first}|查|{''.join(pieces)}")
+    read = read_answer(
+        linking.review.reader, f"{linking.request().questions.first}|查|{''.join(pieces)}"
+    )
     keys = [operand.key for link in read.links.values() for operand in link.operands]
     assert keys or read.dropped
     assert all(key.startswith("query.trainings") for key in keys)
@@ -216,6 +219,6 @@ def test_no_record_leaves_a_finding_on_a_record_as_it_is(town: Township) -> None
 @pytest.mark.slow
 def test_no_record_counts_for_nothing_if_the_request_lacked_totals(town: Township) -> None:
     paper = paper_of(town, "全年接待群众289人次。")
-    questions = paper.linking.questions().model_copy(update={"is_abridged": True})
-    answered = paper.with_answer(answer_to(paper.linking.request().text, "无"), questions)
+    questions = paper.request().questions.model_copy(update={"is_abridged": True})
+    answered = paper.with_answer(answer_to(paper.request().text, "无"), questions)
     assert values_of(answered)[0].is_error

@@ -15,12 +15,12 @@ from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
-from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text
 from daibiao.papers.reports.following import refresh
 from daibiao.papers.reports.links import Link, LinkAuthor, Operand, merge_links
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.review.stored import review_of
+from daibiao.papers.reports.tests.asked_paper import AskedPaper
 from daibiao.papers.reports.tests.cited_town import (
     a_cited_report,
     checked,
@@ -49,16 +49,16 @@ def recorded_town(module_transaction: None) -> Township:
     return town
 
 
-def paper_of(town: Township, words: str) -> VerifiedPaper:
-    return verify_text(TITLE + words, recent_facts(ReportScope(town, YEAR)))
+def paper_of(town: Township, words: str) -> AskedPaper:
+    return AskedPaper.of(TITLE + words, recent_facts(ReportScope(town, YEAR)))
 
 
-def linked(town: Township, words: str, *lines: str) -> VerifiedPaper:
+def linked(town: Township, words: str, *lines: str) -> AskedPaper:
     paper = paper_of(town, words)
-    return paper.with_answer(answer_to(paper.linking.request().text, *lines))
+    return paper.with_answer(answer_to(paper.request().text, *lines))
 
 
-def values_of(paper: VerifiedPaper) -> list[CheckedValue]:
+def values_of(paper: AskedPaper) -> list[CheckedValue]:
     return [value for sentence in paper.sentences for value in sentence.values]
 
 
@@ -142,7 +142,7 @@ def test_a_faulty_line_is_dropped_and_counted(
 )
 def test_an_answer_is_taken_as_a_chat_gives_it(town: Township, shape: str) -> None:
     paper = paper_of(town, "乡亲们上门289人次，新修公路5公里。")
-    request = paper.linking.request().text
+    request = paper.request().text
     first, second = blanks_of(request)
     fact = answer_to(request, VISITORS).strip().partition("|")[2]
     paper = paper.with_answer(shape.format(a=first, b=second, f=fact))
@@ -176,7 +176,7 @@ def test_a_remark_is_a_look_at_its_sentence(
 
 def test_a_cut_answer_links_no_half_formula_and_says_what_is_missing(town: Township) -> None:
     paper = paper_of(town, "乡亲们上门298人次，前后有30人次听了课，新修公路5公里。")
-    whole = answer_to(paper.linking.request().text, f"{VISITORS}|298", f"{LEARNERS}|10+20")
+    whole = answer_to(paper.request().text, f"{VISITORS}|298", f"{LEARNERS}|10+20")
     paper = paper.with_answer(whole.removesuffix("+20\n"))
     assert [value.verdict for value in values_of(paper)] == [AGREES, NOT_COMPARED, NOT_COMPARED]
     assert (paper.answer.dropped, paper.answer.unanswered) == ({AnswerFault.CUT_OFF: 1}, 1)
@@ -184,7 +184,7 @@ def test_a_cut_answer_links_no_half_formula_and_says_what_is_missing(town: Towns
 
 def test_two_answers_for_one_blank_link_nothing(town: Township) -> None:
     paper = paper_of(town, "乡亲们上门298人次。")
-    request = paper.linking.request().text
+    request = paper.request().text
     both = answer_to(request, f"{VISITORS}|298") + answer_to(request, f"{TOUR}|18")
     assert paper.with_answer(both).answer.links == {}
 
@@ -196,14 +196,14 @@ def test_what_is_no_answer_is_refused(town: Township, text: str) -> None:
 
 
 def test_an_answer_to_another_text_is_refused(town: Township) -> None:
-    request = paper_of(town, "乡亲们上门298人次。").linking.request().text
+    request = paper_of(town, "乡亲们上门298人次。").request().text
     with pytest.raises(UnusableAnswer, match="另一份稿子"):
         paper_of(town, "慰问老人298人次。").with_answer(answer_to(request, f"{VISITORS}|298"))
 
 
 def test_an_answer_outlasts_other_records_but_not_a_changed_value(town: Township) -> None:
     words = "乡亲们上门298人次，代表听课10人次。"
-    request = paper_of(town, words).linking.request().text
+    request = paper_of(town, words).request().text
     a_training(town, date(2025, 5, 1), "肉牛养殖")
     paper = paper_of(town, words).with_answer(
         answer_to(request, f"{VISITORS}|298", "<代表参加培训10>|10")
@@ -215,7 +215,7 @@ def test_an_answer_outlasts_other_records_but_not_a_changed_value(town: Township
 def test_the_request_is_the_same_whatever_the_values(town: Township) -> None:
     sentences = ("上半年，乡亲们上门{}人次。{}，这条路修好了。", ("298", "7月24日"), ("XX", "3月"))
     one, other = (
-        paper_of(town, sentences[0].format(*values)).linking.request() for values in sentences[1:]
+        paper_of(town, sentences[0].format(*values)).request() for values in sentences[1:]
     )
     assert one.text.partition("【稿子】")[2] == other.text.partition("【稿子】")[2]
     assert "上半年，乡亲们上门〔" in one.text
@@ -225,9 +225,9 @@ def test_the_request_is_the_same_whatever_the_values(town: Township) -> None:
 def test_records_beyond_the_limit_are_chosen_by_the_papers_words(
     town: Township, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    whole = paper_of(town, "村道硬化花了134万元。").linking.request()
+    whole = paper_of(town, "村道硬化花了134万元。").request()
     monkeypatch.setattr(requests, "MIN_REQUEST_CHARS", len(whole.text) * 3 // 4)
-    short = paper_of(town, "村道硬化花了134万元。").linking.request()
+    short = paper_of(town, "村道硬化花了134万元。").request()
     assert ("“村道硬化”" in short.text, "照料中心" in short.text) == (True, False)
     assert len(short.text) <= requests.MIN_REQUEST_CHARS
     assert (whole.notice, f"另有{short.left_out}条" in short.notice) == ("", True)
@@ -245,7 +245,7 @@ def test_any_answer_is_refused_or_links_only_recorded_values(
     recorded_town: Township, lines: list[list[str]]
 ) -> None:
     paper = paper_of(recorded_town, "乡亲们上门289人次。")
-    blank, fact = answer_to(paper.linking.request().text, VISITORS).strip().split("|")
+    blank, fact = answer_to(paper.request().text, VISITORS).strip().split("|")
     text = "\n".join(
         f"{blank}|{fact}|" * (n % 2) + "".join(line) for n, line in enumerate(lines, 1)
     )
@@ -394,7 +394,7 @@ def test_last_year_of_an_undated_paper_follows_from_its_title(
     town: Township, year: int, *, agrees: bool
 ) -> None:
     text = f"青山镇人大{year}年工作要点\n去年6月12日视察农村饮水工程。今年继续跟踪。"
-    paper = verify_text(text, recent_facts(ReportScope(town, YEAR)))
+    paper = AskedPaper.of(text, recent_facts(ReportScope(town, YEAR)))
     (day,) = (value for value in values_of(paper) if value.words.startswith("去年"))
     assert (day.verdict is AGREES) is agrees
 

@@ -7,7 +7,7 @@ from docx.document import Document
 from docx.shared import Mm, Twips
 
 from daibiao.papers.reports.drafts.draft import MARKS
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored, from_stored
 from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.drafts.typed_text import from_page
 from daibiao.papers.reports.export.masking import mask_draft

@@ -10,7 +10,7 @@ from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Chip
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, read_note
 from daibiao.papers.reports.drafts.sentences import sentences_of
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored, from_stored
 from daibiao.papers.reports.drafts.tree import dump_document, load_document
 from daibiao.papers.reports.tests.test_sentence_notes import PIPE, SENTENCES, draft_of, facts_in
 

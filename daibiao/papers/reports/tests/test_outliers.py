@@ -6,6 +6,7 @@ from decimal import Decimal
 from daibiao.papers.reports.drafts.compose import RenewedText, compose
 from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
+from daibiao.papers.reports.uploads.renewing.numbers import bindings_of
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.values import FigureValue
 
@@ -50,6 +51,12 @@ def test_number_of_one_place_is_not_replaced_by_the_town_total() -> None:
     assert report.open[0].alternatives[0] == "reception.visitors"
     assert "收到代表建议20件" in report.text
     assert "4.5万元" in report.text
+
+
+def test_the_marked_number_is_read_with_the_same_reason_and_offer() -> None:
+    report = compose(plain_document(OWN + "接待选民45人次。"), asked())
+    *_, marked = bindings_of(report.text, asked())
+    assert (marked.why, marked.codes[0]) == (report.open[0].why, "reception.visitors")
 
 
 def test_rate_of_an_outlier_stays_open() -> None:

@@ -81,7 +81,7 @@ def test_a_rate_that_the_clerk_chooses_has_its_sign(town: Township) -> None:
 
 def test_a_renewed_rate_has_its_sign(town: Township) -> None:
     last_year = tabbed("2024年统计表/项目|数量/人代会出席率|90/代表之家村级覆盖率|40%")
-    renewed, _ = renew_for(ReportScope(town, YEAR), 2025, plain_document(last_year))
+    renewed, _ = renew_for(ReportFacts(ReportScope(town, YEAR)), 2025, plain_document(last_year))
     assert renewed.text.endswith(tabbed("人代会出席率|100%/代表之家村级覆盖率|50%"))
 
 

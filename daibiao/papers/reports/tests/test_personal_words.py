@@ -15,7 +15,7 @@ from daibiao.papers.reports.facts.cleared_news import ClearedNews
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.verification import verify_text
+from daibiao.papers.reports.tests.asked_paper import AskedPaper
 from daibiao.papers.reports.tests.drafting import a_suggestion
 from daibiao.records.activities.models.activities import Activity, ActivityKind
 from daibiao.records.events.models import Event, EventKind
@@ -48,7 +48,7 @@ def town() -> Township:
 
 def request_for(town: Township, paper: str, choice: LinkChoice = NO_CHOICE) -> LinkRequest:
     facts = ReportFacts(ReportScope(town, Period.year(2025)))
-    return verify_text(f"工作总结\n{paper}", facts).linking.request(choice)
+    return AskedPaper.of(f"工作总结\n{paper}", facts).request(choice)
 
 
 def test_a_typed_title_leaves_only_if_it_is_chosen_or_the_paper_has_it(town: Township) -> None:

@@ -12,7 +12,7 @@ from daibiao.papers.reports.tests.review_context import (
     context_with_trainings,
     review,
 )
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 
 pytestmark = pytest.mark.django_db
 PAST = """\

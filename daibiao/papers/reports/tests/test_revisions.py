@@ -4,12 +4,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.papers.reports.assistant.revisions.chip_restore import (
+from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange, compare, lines_of
+from daibiao.papers.reports.assistant.revisions.revised_paragraphs import (
     RevisedParagraph,
     apply_revisions,
     relink,
 )
-from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange, compare, lines_of
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
 from tests.support.token_lines import read_line
 

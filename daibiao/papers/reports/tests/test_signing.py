@@ -38,7 +38,7 @@ from daibiao.papers.reports.signing.sign_off import (
     sign_off,
 )
 from daibiao.papers.reports.tests.drafting import ticks
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.text.proofreading.run import proofread
 from tests.support.builders import OPERATOR, a_report, a_township, a_training
 from tests.support.token_lines import from_token_lines, tokens_of

@@ -6,8 +6,8 @@ from daibiao.papers.reports.drafts.compose import compose
 from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.tests.bound_figures import bound_figures
 from daibiao.papers.reports.tests.renewal_helpers import sample_context
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.last_years import MARK
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.uploads.renewing.years import NO_YEAR
 from daibiao.text.prose.document import parse
 

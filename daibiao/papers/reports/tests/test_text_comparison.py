@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.papers.reports.assistant.revisions.chip_restore import apply_revisions, relink
 from daibiao.papers.reports.assistant.revisions.comparison import tie_to_conflicts
 from daibiao.papers.reports.assistant.revisions.order import RevisionOrder, fingerprints_of
 from daibiao.papers.reports.assistant.revisions.outline import parts_of
+from daibiao.papers.reports.assistant.revisions.revised_paragraphs import apply_revisions, relink
 from daibiao.papers.reports.assistant.revisions.text_comparison import (
     NotPlaced,
     compare_text,

@@ -5,7 +5,7 @@ from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.utils.timezone import now
 
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.models import Report, SecondReading
 from daibiao.papers.reports.queries import document_of

@@ -7,16 +7,19 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.assistant.linking.unstored import UnstoredLinking
+from daibiao.ops.link_options import read_answer, request_on
+from daibiao.ops.report_links import fill_by_answer
 from daibiao.papers.reports.assistant.revisions.placeholders import with_placeholders
 from daibiao.papers.reports.check_results import ValueVerdict
+from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.facts.fact_book import FactBook
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
-from daibiao.papers.reports.filling.renewal import renew_for, template_job, with_links
+from daibiao.papers.reports.filling.renewal import renew_for, template_job
 from daibiao.papers.reports.filling.verification import VerifiedPaper, verify_text, verify_upload
+from daibiao.papers.reports.tests.asked_paper import AskedPaper
 from daibiao.papers.reports.tests.small_town import TITLE, YEAR, recorded_town
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from tests.support.link_answers import answer_to
@@ -46,7 +49,7 @@ def test_a_papers_own_body_passes_the_gate(
     facts: ReportFacts, sentence: str, held: str, sent: str
 ) -> None:
     draft = Draft(tuple(Paragraph(BODY, (line,)) for line in (TITLE, f"召开会议4次。{sentence}")))
-    body = UnstoredLinking(draft, facts).request().text.partition("【稿子】")[2]
+    body = request_on(reader_of(draft, facts)).text.partition("【稿子】")[2]
     for_revision, _ = with_placeholders(sentence, OutgoingFilter(FactBook(facts), draft=draft))
     assert [words for words in held.split() if words in body + for_revision] == []
     assert "召开会议〔" in body
@@ -113,20 +116,20 @@ def test_a_wrong_number_has_a_comment_and_the_unchecked_share_one(facts: ReportF
 
 
 def test_a_models_link_makes_a_number_comparable(facts: ReportFacts) -> None:
-    paper = verify_text("总结\n好点子有9件。", facts)
+    paper = AskedPaper.of("总结\n好点子有9件。", facts)
     assert states(paper) == [("9件", ValueVerdict.NOT_COMPARED)]
-    answer = answer_to(paper.linking.request().text, "<收到代表建议4件>|4")
+    answer = answer_to(paper.request().text, "<收到代表建议4件>|4")
     assert states(paper.with_answer(answer)) == [("9件", ValueVerdict.DIFFERS)]
 
 
 def test_a_model_fills_one_blank_and_takes_another_back(facts: ReportFacts) -> None:
     text = "总结\n好点子有XX件。召开人代会XX次。新修水渠XX公里。\n有镇人大代表XX名。"
-    composed, _ = renew_for(facts.scope, 2025, plain_document(text))
-    linking = UnstoredLinking(composed.draft, facts)
+    composed, _ = renew_for(facts, 2025, plain_document(text))
+    reader = reader_of(composed.draft, facts)
     lines = "<收到代表建议4件>|4", "无", "无", "<镇人大代表3名>|3"
-    answer = linking.read(answer_to(linking.request().text, *lines))
-    linked = with_links(composed, linking, answer, facts.scope.town)
-    assert linked.draft.text == text.replace("XX件", "4件").replace("XX名", "3名")
+    answer = read_answer(reader, answer_to(request_on(reader).text, *lines))
+    linked = fill_by_answer(composed, answer, facts)
+    assert linked.document.draft.text == text.replace("XX件", "4件").replace("XX名", "3名")
     assert [text[start:end] for start, end in linked.filled] == ["XX件"]
     assert [text[one.start : one.end] for one in linked.rest.open] == ["XX次", "XX公里"]
     assert [one.slot.text for one in linked.rest.bindings] == ["XX公里", "XX名"]

@@ -9,7 +9,7 @@ from django.http import Http404, HttpRequest
 
 from daibiao.core.registers.personal_data import PersonalData
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.filling.lists.personal_cells import hidden_cells
 from daibiao.papers.reports.following import (

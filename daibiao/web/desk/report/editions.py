@@ -24,7 +24,7 @@ from daibiao.papers.reports.drafts.diff import diff_drafts
 from daibiao.papers.reports.drafts.draft import Draft, PlacedChip
 from daibiao.papers.reports.drafts.list_rows import is_of_table
 from daibiao.papers.reports.drafts.margin_notes import NoteKind
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.export.exporting import WRITERS
 from daibiao.papers.reports.export.masking import hide_in_draft
 from daibiao.papers.reports.export.pictures import pictures_of

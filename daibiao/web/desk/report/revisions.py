@@ -21,14 +21,14 @@ from daibiao.papers.reports.assistant.returned_texts import (
     compare_pasted,
 )
 from daibiao.papers.reports.assistant.revision_orders import last_order
-from daibiao.papers.reports.assistant.revisions.chip_restore import (
+from daibiao.papers.reports.assistant.revisions.comparison import DraftComparison
+from daibiao.papers.reports.assistant.revisions.order import RevisionOrder
+from daibiao.papers.reports.assistant.revisions.outline import describe_length, parts_of
+from daibiao.papers.reports.assistant.revisions.revised_paragraphs import (
     RevisedParagraph,
     apply_revisions,
     relink,
 )
-from daibiao.papers.reports.assistant.revisions.comparison import DraftComparison
-from daibiao.papers.reports.assistant.revisions.order import RevisionOrder
-from daibiao.papers.reports.assistant.revisions.outline import describe_length, parts_of
 from daibiao.papers.reports.assistant.second_readings import request_for_links
 from daibiao.papers.reports.check_results import CheckedSentence, VerdictCounts
 from daibiao.papers.reports.drafts.diff import compared_words

@@ -21,7 +21,7 @@ from daibiao.figures.rows import list_counted_rows
 from daibiao.figures.series import by_part
 from daibiao.lib.periods import Period
 from daibiao.office.exports.sheet import sheet_of
-from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored
 from daibiao.papers.reports.models import Edition
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.review.stored import review_of

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 
 CAPTION = re.compile(
     r"^[ \u3000]*图[ \u3000]?[0-9一二三四五六七八九十]{1,2}(?=[ \u3000：:])", re.MULTILINE

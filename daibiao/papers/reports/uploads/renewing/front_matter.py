@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.papers.reports.uploads.renewing.years import format_year_like
 from daibiao.text.documents.line_roles import classify_lines
 from daibiao.text.documents.paper import Part

@@ -16,7 +16,6 @@ from importlib.resources import files
 from daibiao.lib.date_tokens import DAY, MONTH, RANGE_MARK
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import find_dated_rows
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
 from daibiao.papers.reports.uploads.renewing.one_year import (
     CLASSIFIER_CUE,
@@ -27,6 +26,7 @@ from daibiao.papers.reports.uploads.renewing.one_year import (
     find_dated_clause,
     is_dated_sentence,
 )
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.papers.reports.uploads.renewing.source_town import short_name_pattern, source_town_of
 from daibiao.papers.reports.uploads.renewing.unconfirmed_names import NameChecker
 from daibiao.text.proofreading.names.towns import find_certain_town_names

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from daibiao.papers.reports.reader.sittings import NamedSession
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.prose.quantities.blanks import NameBlank
 
 TOWN_FIGURE = "town.name"

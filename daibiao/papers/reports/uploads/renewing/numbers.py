@@ -20,7 +20,7 @@ from daibiao.papers.reports.uploads.renewing.comparisons import (
     past_report_value,
 )
 from daibiao.papers.reports.uploads.renewing.doubts import find_doubts
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED, TextEdit
 from daibiao.papers.reports.uploads.renewing.report_context import ReportContext
 from daibiao.papers.reports.uploads.renewing.standing_rules import is_standing_rule
 from daibiao.papers.reports.values import (

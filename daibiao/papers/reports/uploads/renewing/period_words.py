@@ -11,7 +11,7 @@ from daibiao.lib.date_text import format_day
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.periods import QUARTERS, quarter_of
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED, TextEdit
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.times import SESSION
 from daibiao.text.prose.reported_year import YEAR

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from daibiao.papers.reports.reader.carrying import SelectionCarrier
 from daibiao.papers.reports.reader.paragraphs import paragraphs_of
 from daibiao.papers.reports.reader.setting import NO_TOWN
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 
 _N = "[一二三四五六七八九十两]"
 _TENTHS = rf"{_N}成(?:半|多)?"

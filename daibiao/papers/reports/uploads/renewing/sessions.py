@@ -14,7 +14,7 @@ from daibiao.papers.reports.reader.sittings import (
     sitting_a_year_later,
     successor_of,
 )
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.prose.document import parse
 
 

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
 from daibiao.papers.reports.uploads.renewing.names import TOWN_FIGURE
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.proofreading.names.towns import (
     find_certain_town_names,
     may_be_a_town,

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.prose.lexicon.vocabulary import Names
 
 _PLACES = frozenset({"village", "home"})

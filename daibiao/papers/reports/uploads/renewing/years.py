@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from daibiao.lib.date_tokens import ANY_NUMBER, MONTH_AND_DAY
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.uploads.renewing.dated_rows import is_permanent_date
-from daibiao.papers.reports.uploads.renewing.edits import TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import TextEdit
 from daibiao.text.prose.cells import with_tabs
 from daibiao.text.prose.document import parse
 from daibiao.text.prose.lexicon.times import SESSION, year_of

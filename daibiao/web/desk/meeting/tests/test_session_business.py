@@ -17,7 +17,7 @@ from daibiao.papers.meetings.facts import load_meeting_facts
 from daibiao.papers.meetings.minutes import build_minutes, find_absent_scrutineers
 from daibiao.papers.meetings.resolution_texts import usual_wording
 from daibiao.papers.meetings.versions import paper_states
-from daibiao.papers.reports.drafts.serialization import as_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored
 from daibiao.papers.reports.models import Edition, Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.congress.models import (

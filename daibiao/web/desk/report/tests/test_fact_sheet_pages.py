@@ -13,7 +13,7 @@ from daibiao.core.model_service.models import ModelRequest, State
 from daibiao.core.places.models import Township
 from daibiao.core.registers.actions import save
 from daibiao.ops.worker import WAITING_TASKS
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import FactSheet, Report
 from daibiao.papers.reports.review.todo_list import TodoKind
 from daibiao.papers.reports.tasks import answer_reading

@@ -13,7 +13,7 @@ from daibiao.core.places.models import Township
 from daibiao.core.registers.row_creation import record
 from daibiao.lib.file_name_dates import date_in_name
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.review.stored import review_of

@@ -13,7 +13,7 @@ from daibiao.papers.reports.actions import TargetGone, take_back
 from daibiao.papers.reports.assistant.returned_texts import TextOrigin, apply_changes, compare_file
 from daibiao.papers.reports.creation import ReportStart, start_report
 from daibiao.papers.reports.drafts.parsing import plain_document
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.following import follow_records

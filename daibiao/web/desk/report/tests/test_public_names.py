@@ -6,7 +6,7 @@ from django.test import Client
 from daibiao.core.people.models import Role
 from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.serialization import as_stored, from_stored
+from daibiao.papers.reports.drafts.signed_text import as_stored, from_stored
 from daibiao.papers.reports.facts.privacy import ResidentNames
 from daibiao.papers.reports.models import Edition, Publication, Report, towns_of
 from daibiao.papers.reports.writing.sheet.public_text import PublicText

@@ -18,7 +18,7 @@ from daibiao.papers.reports.actions import heed_finding, save_text, settle_notes
 from daibiao.papers.reports.assistant.revisions.placeholders import tag_of
 from daibiao.papers.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.papers.reports.drafts.rounding import spoken, with_forms_of
-from daibiao.papers.reports.drafts.serialization import from_stored
+from daibiao.papers.reports.drafts.signed_text import from_stored
 from daibiao.papers.reports.editing.storage import write_draft
 from daibiao.papers.reports.export.masking import mask_draft
 from daibiao.papers.reports.facts.rendering import PatternRenderer

@@ -10,7 +10,7 @@ from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.reader.binding import NumberBinding
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED, TextEdit
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED, TextEdit
 from daibiao.text.prose.cells import with_tabs
 
 NO_COLUMN = "像是表格，但看不出这个数是哪一行、哪一列的"

@@ -1,4 +1,4 @@
-"""Make a chip of each number that agrees with a total, so that it follows the records."""
+"""Put links on a document's values, and make a chip of each number that agrees with a total."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -11,12 +11,60 @@ from daibiao.papers.reports.check_results import (
     ValueVerdict,
 )
 from daibiao.papers.reports.checking.draft_check import check_draft
+from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
+from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.rounding import says_truly
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.facts.fact_book import FactBook
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.papers.reports.links import NO_LINKS, Links
+
+
+def with_links(document: Document, links: Links, facts: ReportFacts) -> Document:
+    """Return the document with each link on the value that has its key; others are dropped."""
+    places = reader_of(document.draft, facts).places if links else {}
+    return document.with_links(
+        ValueLink(*places[key].span_in(document.draft), key, link)
+        for key, link in links.items()
+        if key in places
+    )
+
+
+def links_in(draft: Draft, before: Document, facts: ReportFacts) -> list[ValueLink]:
+    """Return the links of `before` as they are in a `draft` in which a few words have changed.
+
+    A key hashes its sentence's words, so that a link lapses when they are rewritten. Filling a
+    blank or mending a slip is no rewriting, so each link gets the key that its value has now.
+    """
+    valid = reader_of(before.draft, facts).places if before.links else {}
+    linked = [one for one in before.linked_values if one.key in valid]
+    places = reader_of(draft, facts).places if linked else {}
+    spans = {key: place.span_in(draft) for key, place in places.items()}
+    keys = {start: key for key, (start, _) in spans.items()}
+    lapsed = (
+        ValueLink(*valid[one.key].span_in(before.draft), one.key, one.link)
+        for one in linked
+        if one.key not in spans
+    )
+    followed = follow_fields([*lapsed], before.draft.text, draft.text)
+    renamed = (replace(one, key=keys[one.start]) for one in followed if one.start in keys)
+    return [
+        replace(one, start=spans[one.key][0], end=spans[one.key][1])
+        for one in (*linked, *renamed)
+        if one.key in spans
+    ]
+
+
+def with_values(document: Document, draft: Draft, facts: ReportFacts) -> Document:
+    """Return the document with a text that has the same sentences, but other values or chips."""
+    if draft == document.draft:
+        return document
+    notes = carry_notes(document.notes, document.draft, draft)
+    changed = replace(document, notes=()).with_text(draft)
+    return replace(changed, notes=(*notes,)).with_links(links_in(draft, document, facts))
 
 
 def link_numbers(

@@ -1,16 +1,17 @@
-"""Put the chips back into text that was edited without them.
+"""Make paragraphs of returned text, aligned with the ones that they replace.
 
 A name is linked only where it stands untouched, and a number where its place is the same.
 All else stays text, which the check compares with the facts of the sentence.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import chain
 
 from daibiao.lib.round_numbers import QUANTITY
+from daibiao.lib.word_changes import find_changes, follow_span
 from daibiao.papers.reports.assistant.revisions.comparison import ParagraphChange
-from daibiao.papers.reports.assistant.revisions.diffing import LineEdit, edits_between
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import (
     BODY,
     KINDS,
@@ -18,10 +19,9 @@ from daibiao.papers.reports.drafts.draft import (
     Draft,
     DraftInset,
     Paragraph,
-    Piece,
     merge_text,
-    piece_text,
 )
+from daibiao.papers.reports.drafts.edits import Edit, apply_edits
 from daibiao.papers.reports.drafts.rounding import says_truly
 from daibiao.papers.reports.drafts.sentences import (
     DraftSentence,
@@ -111,45 +111,26 @@ def _kind_of(text: str, old: Paragraph | None) -> str:
 
 
 def _with_untouched(text: str, old: Paragraph) -> Pieces:
-    """Return the text as pieces, with the old paragraph's insets and unedited chips restored."""
-    pieces: list[Piece] = []
-    at = 0
-    for start, piece in _untouched(text, old):
-        if start >= at:
-            pieces += [text[at:start], piece]
-            at = start + len(piece.text)
-        elif isinstance(piece, DraftInset):
-            pieces.append(piece)
-    return merge_text([*pieces, text[at:]])
-
-
-def _untouched(text: str, old: Paragraph) -> Iterator[tuple[int, Chip | DraftInset]]:
-    edits, end = edits_between(old.text, text), 0
-    for piece in old.pieces:
-        start, end = end, end + len(piece_text(piece))
-        if isinstance(piece, str):
-            continue
-        at = _shifted(start, edits)
-        if isinstance(piece, DraftInset):
-            yield at, piece
-            continue
-        before = old.text[max(0, start - CONTEXT_CHARS) : start]
-        after = old.text[end : end + CONTEXT_CHARS]
-        if piece.is_quantity:
-            # Between the same words even another number is that figure, and can be refreshed.
-            number = QUANTITY.match(text, at)
-            if number and text.endswith(before, 0, at) and text.startswith(after, number.end()):
-                yield at, replace(piece, text=number[0])
-        elif text.startswith(piece.text, at):
-            is_touched = any(edit.start < end and start < edit.end for edit in edits)
-            is_placed = text.endswith(before, 0, at) or text.startswith(piece.text + after, at)
-            if is_placed and not is_touched:
-                yield at, piece
-
-
-def _shifted(offset: int, edits: Sequence[LineEdit]) -> int:
-    inside = next((edit.start for edit in edits if edit.start < offset < edit.end), offset)
-    return inside + sum(len(e.text) - (e.end - e.start) for e in edits if e.end <= inside)
+    """Return the text as pieces, with the old paragraph's insets and the chips that still hold."""
+    draft, changes = Draft((old,)), [*find_changes(old.text, text)]
+    edits = (Edit(one.start, one.end, (text[one.new_start : one.new_end],)) for one in changes)
+    plain = apply_edits(Document(draft.without_chips()), edits)
+    chips = []
+    for placed in draft.chips:
+        start, end = follow_span(placed.start, placed.end, changes)
+        before = old.text[max(0, placed.start - CONTEXT_CHARS) : placed.start]
+        after = old.text[placed.end : placed.end + CONTEXT_CHARS]
+        sides, words = (
+            (text.endswith(before, 0, start), text.startswith(after, end)),
+            text[start:end],
+        )
+        # Between the same words even another number is that figure, and can be refreshed.
+        is_number = placed.chip.is_quantity and all(sides) and QUANTITY.fullmatch(words)
+        is_name = not placed.chip.is_quantity and any(sides) and words == placed.chip.text
+        if is_number or is_name:
+            chips.append(Edit(start, end, (replace(placed.chip, text=words),)))
+    lines = apply_edits(plain, chips).draft.paragraphs
+    return merge_text(piece for line in lines for piece in line.pieces)
 
 
 def _linked(pieces: Pieces, old: Sequence[DraftSentence]) -> Pieces:

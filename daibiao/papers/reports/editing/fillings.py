@@ -6,10 +6,15 @@ from dataclasses import dataclass, replace
 
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_values import LinkedValue, resolve
+from daibiao.papers.reports.checking.linking import (
+    link_numbers,
+    with_links,
+    with_values,
+)
 from daibiao.papers.reports.checking.mentions import ValueMention
-from daibiao.papers.reports.checking.number_links import carry_notes, link_numbers
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
 from daibiao.papers.reports.drafts.blanks import BLANK, blank_for
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import (
     CutsAChip,
     Draft,
@@ -19,14 +24,20 @@ from daibiao.papers.reports.drafts.draft import (
     chip_and_unit,
     piece_text,
 )
-from daibiao.papers.reports.drafts.fields import TemplatePlace
-from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes
 from daibiao.papers.reports.drafts.sentences import sentences_of
 from daibiao.papers.reports.drafts.table_totals import with_column_sums
-from daibiao.papers.reports.links import UNREAD_QUERY, Link, LinkAuthor, Links, merge_links
+from daibiao.papers.reports.facts.fact_book import FactBook
+from daibiao.papers.reports.facts.store import ReportFacts
+from daibiao.papers.reports.links import (
+    NO_LINKS,
+    UNREAD_QUERY,
+    Link,
+    LinkAuthor,
+    Links,
+)
 from daibiao.papers.reports.reader.tables.form_cells import missing_percent_sign
-from daibiao.papers.reports.uploads.renewing.edits import UNCHECKED
+from daibiao.papers.reports.uploads.renewing.proposed_edit import UNCHECKED
 from daibiao.papers.reports.values import MULTIPLES
 
 BLANK_DAY = "X月X日"
@@ -53,17 +64,11 @@ class BlankFilling:
 
 
 @dataclass(frozen=True)
-class FilledDraft:
-    """A draft after filling, with its notes and the `fillings` at their old offsets."""
+class FilledDocument:
+    """A `document` after filling, and the `fillings` at their old offsets."""
 
-    draft: Draft
-    notes: list[MarginNote]
+    document: Document
     fillings: list[BlankFilling]
-
-    def marked(self, links: Links) -> dict[str, Link]:
-        """Return the links that filled a blank, by key, each with `has_filled` set."""
-        filled = (one.key for one in self.fillings if one.linked)
-        return {key: replace(links[key], has_filled=True) for key in filled}
 
     @property
     def summary(self) -> str:
@@ -74,54 +79,41 @@ class FilledDraft:
 
 
 def fill_from_links(
-    reader: PaperReader,
-    notes: Sequence[MarginNote],
-    links: Links,
-    guessed: Collection[int] = (),
-    template: Sequence[TemplatePlace] = (),
-) -> FilledDraft:
+    document: Document, facts: ReportFacts, guessed: Collection[int] = (), certain: Links = NO_LINKS
+) -> FilledDocument:
     """Fill each blank or 【待核】 number that has a link. No word that somebody wrote changes.
 
-    `guessed` are the offsets of chips that the program chose by itself, which a link replaces.
-    `template` says how a blank was written, in case it is emptied again.
+    `guessed` are the offsets of chips that the program chose by itself, which a link replaces. The
+    program's own `certain` links fill the blanks that have no other.
     """
+    reader, links = reader_of(document.draft, facts), {**certain, **document.links}
     places = [place for key, place in reader.places.items() if key in links]
-    fillings = _as_in_template(_fillings(reader, places, links, guessed), reader.draft, template)
-    return _filled(reader, notes, links, places, fillings)
+    fillings = _as_in_template(_fillings(reader, places, links, guessed), document)
+    return _filled(document, facts, links, places, fillings)
 
 
 def fill_as_chosen(
-    reader: PaperReader,
-    notes: Sequence[MarginNote],
-    earlier: Links,
-    chosen: Links,
-    typed: Sequence[BlankFilling] = (),
-    *,
-    template: Sequence[TemplatePlace] = (),
-) -> FilledDraft:
-    """Write what the clerk `typed`, and fill only the values whose links were just `chosen`."""
-    links = merge_links(earlier, chosen)
-    places = [reader.places[key] for key in chosen if key in links]
-    fillings = [*_fillings(reader, places, links, ()), *typed]
+    document: Document, facts: ReportFacts, chosen: Links, typed: Sequence[BlankFilling] = ()
+) -> FilledDocument:
+    """Store the links just `chosen` and fill only their values; write what the clerk `typed`."""
+    reader, linked = reader_of(document.draft, facts), with_links(document, chosen, facts)
+    places = [reader.places[key] for key in chosen if key in linked.links]
+    fillings = [*_fillings(reader, places, linked.links, ()), *typed]
     for place in places:
-        changed = _refillings(reader, notes, earlier, place, links[place.key])
-        fillings += _as_in_template(changed, reader.draft, template)
-    return _filled(reader, notes, links, places, fillings)
+        changed = _refillings(reader, document, place, linked.links[place.key])
+        fillings += _as_in_template(changed, document)
+    return _filled(linked, facts, linked.links, places, fillings)
 
 
-def without_fillings(
-    reader: PaperReader,
-    notes: Sequence[MarginNote],
-    links: Links,
-    template: Sequence[TemplatePlace],
-) -> tuple[Draft, list[MarginNote]]:
-    """Return the draft with a blank for each value that was filled in, and its notes.
+def without_fillings(document: Document, facts: ReportFacts) -> Document:
+    """Return the document with a blank for each value that was filled in.
 
     A number that somebody wrote stays, and is no chip any longer.
     """
-    before, own = reader.draft, own_notes(reader.draft, notes)
+    before, links = document.draft, document.links
+    own = own_notes(before, document.notes)
     changes = []
-    for key, place in reader.places.items():
+    for key, place in reader_of(before, facts).places.items():
         placed = _chip_in(before, *place.span_in(before))
         is_linked = key in links and links[key].has_filled
         if place.is_blank or not (is_linked or (placed and place.mention.amount)):
@@ -130,16 +122,14 @@ def without_fillings(
             changes.append(BlankFilling(placed.start, placed.end, (placed.chip.text,)))
         else:
             changes += _as_blank(place, before)
-    draft = _changed(before, _as_in_template(changes, before, template))
-    return draft, carry_notes(notes, before, draft)
+    return with_values(document, _changed(before, _as_in_template(changes, document)), facts)
 
 
-def _as_in_template(
-    changes: Iterable[BlankFilling], draft: Draft, template: Sequence[TemplatePlace]
-) -> list[BlankFilling]:
+def _as_in_template(changes: Iterable[BlankFilling], document: Document) -> list[BlankFilling]:
     """Return the changes, with each reopened blank as the template had it."""
+    text, places = document.draft.text, document.places
     return [
-        replace(one, pieces=(blank_for(draft.text, one.start, one.end, template),))
+        replace(one, pieces=(blank_for(text, one.start, one.end, places),))
         if one.pieces == (BLANK,)
         else one
         for one in changes
@@ -164,13 +154,13 @@ def _as_blank(place: ValueSpan, draft: Draft) -> list[BlankFilling]:
 
 
 def _filled(
-    reader: PaperReader,
-    notes: Sequence[MarginNote],
+    document: Document,
+    facts: ReportFacts,
     links: Links,
     places: Sequence[ValueSpan],
     fillings: list[BlankFilling],
-) -> FilledDraft:
-    before, own = reader.draft, own_notes(reader.draft, notes)
+) -> FilledDocument:
+    before, own = document.draft, own_notes(document.draft, document.notes)
     unchanged = [
         place
         for place in places
@@ -180,12 +170,16 @@ def _filled(
     draft = with_column_sums(_changed(before, [*fillings, *unlinked]))
     if len([*sentences_of(draft)]) != len([*sentences_of(before)]):
         raise Refused("空里只能填数字、日期或名称，没有改动。整句的话请到正文里写。")
-    carried = carry_notes(notes, before, draft)
-    return FilledDraft(*link_numbers(draft, carried, reader.period.book, links=links), fillings)
+    marked = {one.key: replace(links[one.key], has_filled=True) for one in fillings if one.linked}
+    filled = with_values(with_links(document, marked, facts), draft, facts)
+    with_chips, notes = link_numbers(
+        filled.draft, filled.notes, FactBook(facts), links=filled.links
+    )
+    return FilledDocument(replace(filled, draft=with_chips, notes=(*notes,)), fillings)
 
 
 def _refillings(
-    reader: PaperReader, notes: Sequence[MarginNote], earlier: Links, place: ValueSpan, link: Link
+    reader: PaperReader, document: Document, place: ValueSpan, link: Link
 ) -> list[BlankFilling]:
     """Return the edit to a value that was filled in, now that the clerk has changed its link.
 
@@ -193,7 +187,7 @@ def _refillings(
     edited.
     """
     draft, said, records = reader.draft, place.mention, reader.period.records
-    start, end = place.span_in(draft)
+    (start, end), earlier, notes = place.span_in(draft), document.links, document.notes
     is_linked = place.key in earlier and earlier[place.key].has_filled
     is_chip = _chip_in(draft, start, end) and place.sentence.identity not in own_notes(draft, notes)
     if place.is_blank or draft.text.startswith(UNCHECKED, end) or not (is_linked or is_chip):
