@@ -21,7 +21,7 @@ from daibiao.papers.reports.assistant.linking.remarks import UNPLACED
 from daibiao.papers.reports.assistant.linking.request import cited_keys, link_request
 from daibiao.papers.reports.check_results import CheckedSentence
 from daibiao.papers.reports.checking.linking import with_links
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.recipe import ParagraphLength
@@ -94,7 +94,7 @@ def _report_sheet(
 def _second_reading(sheet: CurrentFactSheet, answered: AnsweredPaper) -> LinkAnswer:
     """The links are an aid, so the paper is written without them if the service fails now."""
     draft, notes, facts = answered.draft, answered.notes, sheet.paper.facts
-    own, reader = own_notes(draft, notes), reader_of(draft, facts)
+    own, reader = own_notes(draft, notes), read_paper(draft, facts)
     sentences = [sentence for sentence in sentences_of(draft) if sentence.identity in own]
     gate = sheet.outgoing.with_draft(draft, notes)
     progress("正在请大模型复核")

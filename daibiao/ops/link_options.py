@@ -17,7 +17,7 @@ from daibiao.papers.reports.assistant.linking.request import (
     whole_paper,
 )
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
-from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.checking.reading import PaperReader
 from daibiao.papers.reports.models import RequestPurpose
 from daibiao.papers.reports.writing.sheet.outgoing import OutgoingFilter
 from daibiao.text.documents.reader import read

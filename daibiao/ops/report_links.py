@@ -7,7 +7,7 @@ from daibiao.ops.link_options import answer_json
 from daibiao.papers.reports.assistant.linking.answer import LinkAnswer
 from daibiao.papers.reports.checking.linked_values import LinkedValue
 from daibiao.papers.reports.checking.linking import with_links
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.compose import RenewedText, UnfilledPlace
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.editing.fillings import fill_from_links
@@ -56,7 +56,7 @@ def fill_by_answer(composed: RenewedText, answer: LinkAnswer, facts: ReportFacts
     filled = {composed.tidied.back(*span): one.linked for span, one in spans.items() if one.linked}
     remarks = [
         f"复核意见：{sentence.text}  {answer.remarks[key]}"
-        for sentence, key in reader_of(composed.draft, facts).sentence_keys.items()
+        for sentence, key in read_paper(composed.draft, facts).sentence_keys.items()
         if key in answer.remarks
     ]
     return LinkedRenewal(answer, result.document, filled, rest, remarks)

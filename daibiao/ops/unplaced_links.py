@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.papers.reports.checking.linking import with_links
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import ReportFacts
@@ -19,7 +19,7 @@ def place_stored_links() -> None:
     papers = Report.with_deleted.filter(document__has_key="attrs")
     for report in [*papers.select_related("township", "county")]:
         document, stored = document_of(report), report.document["attrs"]
-        reader = reader_of(document.draft, ReportFacts(ReportScope.of_report(report)))
+        reader = read_paper(document.draft, ReportFacts(ReportScope.of_report(report)))
         scopes = {
             sentence.paragraph: stored["scopes"][key]
             for sentence, key in reader.sentence_keys.items()

@@ -31,7 +31,7 @@ from daibiao.ops.report_remarks import PaperRemarks
 from daibiao.ops.scope_options import ChosenScope, add_scope_options, choose_scope
 from daibiao.ops.town_arguments import add_town_year, find_town
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.compose import RenewedText
 from daibiao.papers.reports.drafts.draft import MARGIN, Draft
 from daibiao.papers.reports.drafts.open_places import open_places
@@ -138,7 +138,7 @@ def run(args: argparse.Namespace) -> int:  # noqa: PLR0915 - the command's steps
     report, context, notices = _fill(past, form, facts, args)
     notices += chosen.notices
     if args.sheet or args.answer or args.model:
-        reader = reader_of(report.draft, facts)
+        reader = read_paper(report.draft, facts)
         answer = obtain_answer(reader, args)
         if answer is None:
             return write_sheet(reader, args)

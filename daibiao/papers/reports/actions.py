@@ -15,7 +15,7 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.codes import figure_of
 from daibiao.lib.id_numbers import mask_id_numbers
 from daibiao.lib.refusal import Refused
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
 from daibiao.papers.reports.drafts.chip_values import (
@@ -146,7 +146,7 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
 
 def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list[ValueLink]:
     """Return the clerk's link from the value at `start` to a figure; [] in generated text."""
-    places = reader_of(draft, recent_facts(ReportScope.of_report(report))).places.values()
+    places = read_paper(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     link = Link(LinkAuthor.CLERK, (Operand(code),))
     return [ValueLink(*one.span_in(draft), one.key, link) for one in chosen]

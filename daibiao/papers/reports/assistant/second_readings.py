@@ -18,7 +18,7 @@ from daibiao.papers.reports.assistant.linking.request import (
 )
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice
 from daibiao.papers.reports.checking.linking import with_links
-from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.checking.reading import PaperReader, read_paper
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote
 from daibiao.papers.reports.drafts.sentence_notes import own_notes, own_spans
@@ -40,7 +40,7 @@ def request_for_links(
 ) -> LinkRequest | None:
     """Return the request that asks a model to review the report; None if all is generated."""
     notes = document_of(report).notes
-    reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
+    reader = read_paper(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     sentences = _sentences_to_read(report, reader, notes)
     if not sentences:
         return None
@@ -95,7 +95,7 @@ def take_answer(
     draft, notes = draft_of_report(report), document_of(report).notes
     with snapshot():
         facts = recent_facts(ReportScope.of_report(report))
-        read = read_link_answer(answer, questions, reader_of(draft, facts))
+        read = read_link_answer(answer, questions, read_paper(draft, facts))
         linked = with_links(document_of(report), read.links, facts)
         guessed = () if report.form else _guessed_chips(report, draft, notes)
         filled = fill_from_links(linked, facts, guessed)

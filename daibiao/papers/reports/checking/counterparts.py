@@ -12,10 +12,10 @@ from math import fsum, log1p
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import Fact, ValueKind
 from daibiao.papers.reports.checking.agreement import are_kindred
+from daibiao.papers.reports.checking.candidate_totals import NamedFigure
 from daibiao.papers.reports.checking.fact_index import FactIndex, IndexedFact, RecordedValue
 from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.named_events import AS_OF, NamedEvent
-from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.terms import SAME_CLAUSE, ReadText
 from daibiao.papers.reports.facts.contents import contents
 

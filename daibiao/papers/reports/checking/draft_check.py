@@ -16,6 +16,7 @@ from daibiao.papers.reports.check_results import (
     ValueVerdict,
 )
 from daibiao.papers.reports.checking import wording
+from daibiao.papers.reports.checking.candidate_totals import NamedFigure
 from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.derived_values import derived_verdicts
 from daibiao.papers.reports.checking.fact_index import RecordedValue
@@ -23,9 +24,8 @@ from daibiao.papers.reports.checking.head_counts import head_count_problems
 from daibiao.papers.reports.checking.linked_values import compare_linked
 from daibiao.papers.reports.checking.mentions import ValueMention
 from daibiao.papers.reports.checking.named_events import NamedEvent, event_after
-from daibiao.papers.reports.checking.named_figures import NamedFigure
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
 from daibiao.papers.reports.checking.period_records import SentenceComparison
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan, read_paper
 from daibiao.papers.reports.checking.reconciling import reconcile
 from daibiao.papers.reports.checking.sources import all_words, find_sources
 from daibiao.papers.reports.checking.terms import Closeness, ReadText, terms_of
@@ -75,7 +75,7 @@ def check_draft(
     carried = unmarked_notes(sentence for sentence in unwritten if sentence.identity not in own)
     if not (own or carried):
         return ()
-    reader = reader_of(draft, book.facts).with_links(links)
+    reader = read_paper(draft, book.facts).with_links(links)
     checker = _Checker(reader, own, {note.identity: note for note in carried}, links)
     checked: list[CheckedSentence] = []
     for _, sentences in groupby(sentences_of(draft), key=lambda sentence: sentence.paragraph):

@@ -11,7 +11,7 @@ from daibiao.papers.reports.check_results import (
     ValueVerdict,
 )
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
 from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
@@ -25,7 +25,7 @@ from daibiao.papers.reports.links import NO_LINKS, Links
 
 def with_links(document: Document, links: Links, facts: ReportFacts) -> Document:
     """Return the document with each link on the value that has its key; others are dropped."""
-    places = reader_of(document.draft, facts).places if links else {}
+    places = read_paper(document.draft, facts).places if links else {}
     return document.with_links(
         ValueLink(*places[key].span_in(document.draft), key, link)
         for key, link in links.items()
@@ -39,9 +39,9 @@ def links_in(draft: Draft, before: Document, facts: ReportFacts) -> list[ValueLi
     A key hashes its sentence's words, so that a link lapses when they are rewritten. Filling a
     blank or mending a slip is no rewriting, so each link gets the key that its value has now.
     """
-    valid = reader_of(before.draft, facts).places if before.links else {}
+    valid = read_paper(before.draft, facts).places if before.links else {}
     linked = [one for one in before.linked_values if one.key in valid]
-    places = reader_of(draft, facts).places if linked else {}
+    places = read_paper(draft, facts).places if linked else {}
     spans = {key: place.span_in(draft) for key, place in places.items()}
     keys = {start: key for key, (start, _) in spans.items()}
     lapsed = (

@@ -8,7 +8,7 @@ from daibiao.papers.reports.checking.counterparts import (
     rank_counterparts,
 )
 from daibiao.papers.reports.checking.linked_values import operands_of
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.links import Operand
 

@@ -7,10 +7,10 @@ from typing import NamedTuple
 from daibiao.lib.cache import LruCache
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.check_results import CheckedValue, Fact
+from daibiao.papers.reports.checking.candidate_totals import FigureNamer
 from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.named_events import NamedEvent
-from daibiao.papers.reports.checking.named_figures import FigureNamer
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords

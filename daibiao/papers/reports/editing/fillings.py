@@ -12,7 +12,7 @@ from daibiao.papers.reports.checking.linking import (
     with_values,
 )
 from daibiao.papers.reports.checking.mentions import ValueMention
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan, read_paper
 from daibiao.papers.reports.drafts.blanks import BLANK, blank_for
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import (
@@ -86,7 +86,7 @@ def fill_from_links(
     `guessed` are the offsets of chips that the program chose by itself, which a link replaces. The
     program's own `certain` links fill the blanks that have no other.
     """
-    reader, links = reader_of(document.draft, facts), {**certain, **document.links}
+    reader, links = read_paper(document.draft, facts), {**certain, **document.links}
     places = [place for key, place in reader.places.items() if key in links]
     fillings = _as_in_template(_fillings(reader, places, links, guessed), document)
     return _filled(document, facts, links, places, fillings)
@@ -96,7 +96,7 @@ def fill_as_chosen(
     document: Document, facts: ReportFacts, chosen: Links, typed: Sequence[BlankFilling] = ()
 ) -> FilledDocument:
     """Store the links just `chosen` and fill only their values; write what the clerk `typed`."""
-    reader, linked = reader_of(document.draft, facts), with_links(document, chosen, facts)
+    reader, linked = read_paper(document.draft, facts), with_links(document, chosen, facts)
     places = [reader.places[key] for key in chosen if key in linked.links]
     fillings = [*_fillings(reader, places, linked.links, ()), *typed]
     for place in places:
@@ -113,7 +113,7 @@ def without_fillings(document: Document, facts: ReportFacts) -> Document:
     before, links = document.draft, document.links
     own = own_notes(before, document.notes)
     changes = []
-    for key, place in reader_of(before, facts).places.items():
+    for key, place in read_paper(before, facts).places.items():
         placed = _chip_in(before, *place.span_in(before))
         is_linked = key in links and links[key].has_filled
         if place.is_blank or not (is_linked or (placed and place.mention.amount)):

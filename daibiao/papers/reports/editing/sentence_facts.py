@@ -9,8 +9,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import Fact
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.linking import carry_notes, link_numbers
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, reader_of
 from daibiao.papers.reports.checking.period_records import period_records
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan, read_paper
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.drafts.draft import Chip, Draft, merge_text
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
@@ -93,7 +93,7 @@ def set_fact(
 
 def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, PaperReader]:
     """Return the value or blank at this offset of a sentence. Raises NoSuchSentence."""
-    reader = reader_of(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
+    reader = read_paper(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     for place in reader.places_in(find_sentence(report, identity)):
         if place.mention.start == start:
             return place, reader

@@ -19,7 +19,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.text_alignment import Alignment
 from daibiao.office.dossier.overview import seats_in
 from daibiao.papers.reports.checking.linked_values import resolve
-from daibiao.papers.reports.checking.paper_reader import ValueSpan, reader_of
+from daibiao.papers.reports.checking.reading import ValueSpan, read_paper
 from daibiao.papers.reports.checking.text_context import load_context
 from daibiao.papers.reports.drafts.blanks import (
     COLUMN,
@@ -264,7 +264,7 @@ class SettledPaper:
     @cached_property
     def _linked(self) -> dict[TemplateBlank, ValueSpan]:
         """The blanks that have a link by the clerk or a model, each with its value span."""
-        places = reader_of(self.draft, self.facts).places if self.links else {}
+        places = read_paper(self.draft, self.facts).places if self.links else {}
         spans = [
             (*one.span_in(self.draft), one) for key, one in places.items() if key in self.links
         ]
@@ -313,7 +313,7 @@ class SettledPaper:
         self, blank: TemplateBlank, place: ValueSpan, one: PaperSubject
     ) -> Sequence[Piece]:
         """Return a blank's linked calculation or date for this subject as plain text; or ()."""
-        scope, records = self.scope, reader_of(self.draft, self.facts).period.records
+        scope, records = self.scope, read_paper(self.draft, self.facts).period.records
         link = links_for(self.links, scope, scope_of(self.town, scope.period, one)).get(place.key)
         linked = resolve(link, place.mention, records) if link and link.has_filled else None
         words = linked.words_like(place.mention, scope.year) if linked else ""

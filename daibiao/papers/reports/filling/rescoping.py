@@ -15,7 +15,7 @@ from daibiao.lib.periods import HALF_A_YEAR, Period
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.checking.linked_values import resolve
 from daibiao.papers.reports.checking.linking import with_links, with_values
-from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.checking.reading import PaperReader, read_paper
 from daibiao.papers.reports.drafts.blanks import COLUMN, FOR_ALL, TemplateBlanks
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft
@@ -135,7 +135,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
     report.must_be_written_by(by)
     paper = ReportScope.of_report(report)
     with snapshot():
-        reader = reader_of(draft_of_report(report), recent_facts(paper))
+        reader = read_paper(draft_of_report(report), recent_facts(paper))
         earlier, scopes = document_of(report).links, scopes_of(document_of(report))
         ranker = CountRanker(reader, earlier, scopes)
         places = [one for one in reader.places.values() if one.sentence.paragraph == index]
@@ -151,7 +151,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
                     chosen[place.key] = Link(LinkAuthor.CLERK, is_in_bulk=True)
         filled = fill_as_chosen(document_of(report), reader.period.book.facts, chosen).document
         # A blank with the clerk's "no record" would get no offers.
-        after = reader_of(filled.draft, reader.period.book.facts).places
+        after = read_paper(filled.draft, reader.period.book.facts).places
         emptied = {key for key in chosen if key in after and after[key].is_blank}
         links = [
             replace(one, link=Link(LinkAuthor.PROGRAM)) if one.key in emptied else one
@@ -252,7 +252,7 @@ def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str
 
 def _filled(document: Document, facts: ReportFacts) -> Document:
     """Return the document with its blanks filled from their links, or from a certain figure."""
-    reader = reader_of(document.draft, facts)
+    reader = read_paper(document.draft, facts)
     blanks = (place for place in reader.places.values() if place.is_blank)
     figures = {place.key: reader.figure_at(place) for place in blanks}
     certain = {
@@ -277,7 +277,7 @@ def incomplete_totals(report: Report) -> list[IncompleteTotal]:
     if not (scope.town and scope.is_several_years):
         return []
     facts = recent_facts(scope)
-    reader, links = reader_of(draft_of_report(report), facts), document_of(report).links
+    reader, links = read_paper(draft_of_report(report), facts), document_of(report).links
     codes = dict.fromkeys(_codes_in(reader, links))
     figures = (one for code in codes for one in _stated_parts(code) if adds_up_by_year(one))
     by_code = {one.code: IncompleteTotal(one, facts.years_of(one.code)) for one in figures}

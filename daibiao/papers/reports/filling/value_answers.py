@@ -8,7 +8,7 @@ from django.db import transaction
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.checking.linked_values import resolve
-from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.checking.reading import PaperReader
 from daibiao.papers.reports.drafts.blanks import TemplateBlanks, remembered
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.editing.fillings import BlankFilling, fill_as_chosen

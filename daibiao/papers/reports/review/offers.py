@@ -11,7 +11,7 @@ from daibiao.papers.reports.check_results import CheckedValue, Fact
 from daibiao.papers.reports.checking.formulas import PERCENT
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.offers import offered_by_words
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan, is_comparable
 from daibiao.papers.reports.drafts.margin_notes import identity_of
 from daibiao.papers.reports.facts.town_setting import remembered_for
 from daibiao.papers.reports.facts.typed_values import TYPED

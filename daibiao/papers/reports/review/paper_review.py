@@ -19,7 +19,7 @@ from daibiao.papers.reports.checking.borrowing.lookup import (
 )
 from daibiao.papers.reports.checking.borrowing.source import PaperSource
 from daibiao.papers.reports.checking.draft_check import check_draft
-from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.checking.reading import PaperReader, read_paper
 from daibiao.papers.reports.checking.text_context import load_chip_context
 from daibiao.papers.reports.drafts.chip_values import ShownChip, shown_chips
 from daibiao.papers.reports.drafts.document import Document
@@ -83,7 +83,7 @@ class PaperReview:
 
     @cached_property
     def reader(self) -> PaperReader:
-        return reader_of(self.draft, self.facts).with_links(self.document.links)
+        return read_paper(self.draft, self.facts).with_links(self.document.links)
 
     @cached_property
     def finder(self) -> OfferFinder:

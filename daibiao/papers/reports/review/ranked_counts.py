@@ -6,7 +6,7 @@ from functools import cached_property
 
 from daibiao.figures.codes import figure_of, without_subject
 from daibiao.lib.periods import Period
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan
 from daibiao.papers.reports.facts.owner_codes import Owner, code_for
 from daibiao.papers.reports.links import Link, LinkAuthor, Links, Operand
 from daibiao.papers.reports.reader.selection import RowSelection

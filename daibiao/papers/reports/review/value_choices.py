@@ -12,7 +12,7 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.figures.subperiods import days_of, stretch_between
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of
-from daibiao.papers.reports.checking.paper_reader import ValueSpan
+from daibiao.papers.reports.checking.reading import ValueSpan
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.facts.owner_codes import code_for
 from daibiao.papers.reports.facts.store import ReportFacts

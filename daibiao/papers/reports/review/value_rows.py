@@ -11,7 +11,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.refusal import Refused
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, ValueVerdict
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan
 from daibiao.papers.reports.drafts.blanks import earlier_words
 from daibiao.papers.reports.drafts.draft import MARKS, Draft
 from daibiao.papers.reports.drafts.fields import TemplatePlace

@@ -7,7 +7,7 @@ from daibiao.core.registers.author import Author
 from daibiao.figures.codes import base_of, figure_of, measure_of, without_subject
 from daibiao.papers.reports.check_results import ValueVerdict
 from daibiao.papers.reports.checking.linked_values import compare_linked
-from daibiao.papers.reports.checking.paper_reader import PaperReader, reader_of
+from daibiao.papers.reports.checking.reading import PaperReader, read_paper
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.facts.phrase_meanings import forget_phrase, remember_figure
 from daibiao.papers.reports.facts.recent import recent_facts
@@ -38,7 +38,7 @@ def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
     slots = parse(text).slots
     chosen = {
         slot.start: code
-        for start, end, code in _choices(reader_of(draft, facts), document_of(report).links)
+        for start, end, code in _choices(read_paper(draft, facts), document_of(report).links)
         for slot in slots
         if slot.start < end and start < slot.end
     }

@@ -12,8 +12,8 @@ from daibiao.core.people.models import Mandate, Person
 from daibiao.papers.reports.check_results import CheckedSentence, CheckedValue, Fact, FactTotal
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.linking import carry_notes, link_numbers
-from daibiao.papers.reports.checking.paper_reader import reader_of
 from daibiao.papers.reports.checking.period_records import period_records
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentence_notes import unmarked_notes
@@ -259,7 +259,7 @@ def test_a_second_reading_stays_with_its_sentence(
     book: FactBook, remark: str, found: list[str]
 ) -> None:
     draft = paper("代表很辛苦。收到代表建议4件。")
-    key = reader_of(draft, book.facts).sentence_keys[sentences_of(draft)[-1]]
+    key = read_paper(draft, book.facts).sentence_keys[sentences_of(draft)[-1]]
     sentences = check_draft(draft, notes_of(draft), book, {key: remark})
     assert [one.has_second_reading for one in sentences] == [False, True]
     assert problems(sentences) == found
@@ -267,7 +267,7 @@ def test_a_second_reading_stays_with_its_sentence(
 
 
 def last_place(book: FactBook, draft: Draft) -> str:
-    return [*reader_of(draft, book.facts).places][-1]
+    return [*read_paper(draft, book.facts).places][-1]
 
 
 def with_link(book: FactBook, text: str, link: Link) -> CheckedSentence:
@@ -317,7 +317,7 @@ def test_a_chosen_fact_was_not_found_and_its_link_keeps_its_marks(book: FactBook
 
 def typed_number(book: FactBook, draft: Draft, words: str, title: str) -> Mapping[str, object]:
     """Return the typed facts after these words were typed for the last value, in such a paper."""
-    reader = reader_of(draft, book.facts)
+    reader = read_paper(draft, book.facts)
     key = TYPED + reader.phrase_of(reader.places[last_place(book, draft)])
     said, unit = words[:-1], words[-1]
     total = FactTotal(code="", name=f"人工填报：#{unit}", value=Decimal(said), unit=unit, said=said)

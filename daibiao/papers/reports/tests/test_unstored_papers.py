@@ -11,7 +11,7 @@ from daibiao.ops.link_options import read_answer, request_on
 from daibiao.ops.report_links import fill_by_answer
 from daibiao.papers.reports.assistant.revisions.placeholders import with_placeholders
 from daibiao.papers.reports.check_results import ValueVerdict
-from daibiao.papers.reports.checking.paper_reader import reader_of
+from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.draft import BODY, Draft, Paragraph
 from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.facts.fact_book import FactBook
@@ -49,7 +49,7 @@ def test_a_papers_own_body_passes_the_gate(
     facts: ReportFacts, sentence: str, held: str, sent: str
 ) -> None:
     draft = Draft(tuple(Paragraph(BODY, (line,)) for line in (TITLE, f"召开会议4次。{sentence}")))
-    body = request_on(reader_of(draft, facts)).text.partition("【稿子】")[2]
+    body = request_on(read_paper(draft, facts)).text.partition("【稿子】")[2]
     for_revision, _ = with_placeholders(sentence, OutgoingFilter(FactBook(facts), draft=draft))
     assert [words for words in held.split() if words in body + for_revision] == []
     assert "召开会议〔" in body
@@ -125,7 +125,7 @@ def test_a_models_link_makes_a_number_comparable(facts: ReportFacts) -> None:
 def test_a_model_fills_one_blank_and_takes_another_back(facts: ReportFacts) -> None:
     text = "总结\n好点子有XX件。召开人代会XX次。新修水渠XX公里。\n有镇人大代表XX名。"
     composed, _ = renew_for(facts, 2025, plain_document(text))
-    reader = reader_of(composed.draft, facts)
+    reader = read_paper(composed.draft, facts)
     lines = "<收到代表建议4件>|4", "无", "无", "<镇人大代表3名>|3"
     answer = read_answer(reader, answer_to(request_on(reader).text, *lines))
     linked = fill_by_answer(composed, answer, facts)

@@ -15,11 +15,11 @@ from daibiao.papers.reports.check_results import (
     FactTotal,
     ValueVerdict,
 )
+from daibiao.papers.reports.checking.candidate_totals import NamedFigure
 from daibiao.papers.reports.checking.counterparts import SentenceClues
 from daibiao.papers.reports.checking.fact_index import FactIndex
 from daibiao.papers.reports.checking.mentions import MentionReader
 from daibiao.papers.reports.checking.named_events import NamedEvent
-from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.names import NameReader
 from daibiao.papers.reports.checking.terms import ReadText
 from daibiao.papers.reports.checking.verdicts import ComparedRecords, compare_value

@@ -21,7 +21,7 @@ from daibiao.papers.reports.checking.fact_index import RecordedValue
 from daibiao.papers.reports.checking.formulas import MAX_FORMULA_CHARS, PERCENT
 from daibiao.papers.reports.checking.linked_values import may_stand_for, operands_of, resolve
 from daibiao.papers.reports.checking.mentions import ValueMention
-from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.checking.reading import PaperReader
 from daibiao.papers.reports.checking.verdicts import ComparedRecords
 from daibiao.papers.reports.links import OPERAND_NAME, Link, LinkAuthor, Operand
 from daibiao.papers.reports.writing.sheet.incoming import MAX_ANSWER_CHARS, UnusableAnswer

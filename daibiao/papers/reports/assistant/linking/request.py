@@ -20,8 +20,8 @@ from daibiao.papers.reports.assistant.linking.queries import offers_of
 from daibiao.papers.reports.assistant.linking.subjects import PaperSubjects
 from daibiao.papers.reports.assistant.linking.typed_words import NO_CHOICE, LinkChoice, TypedWords
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.checking.paper_reader import PaperReader, ValueSpan, is_comparable
 from daibiao.papers.reports.checking.period_records import is_private
+from daibiao.papers.reports.checking.reading import PaperReader, ValueSpan, is_comparable
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of

@@ -7,7 +7,7 @@ from daibiao.core.registers.register import Register
 from daibiao.figures.codes import figure_of
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS
 from daibiao.papers.reports.check_results import Fact
-from daibiao.papers.reports.checking.paper_reader import PaperReader
+from daibiao.papers.reports.checking.reading import PaperReader
 from daibiao.papers.reports.drafts.sentences import DraftSentence
 
 

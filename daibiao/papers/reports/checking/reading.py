@@ -17,9 +17,9 @@ from daibiao.figures.codes import figure_of
 from daibiao.lib.cache import LruCache
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.check_results import ValueKind
+from daibiao.papers.reports.checking.candidate_totals import NamedFigure
 from daibiao.papers.reports.checking.mentions import ValueMention, amount_mention
 from daibiao.papers.reports.checking.named_events import AS_OF
-from daibiao.papers.reports.checking.named_figures import NamedFigure
 from daibiao.papers.reports.checking.paper_layout import PaperLayout
 from daibiao.papers.reports.checking.period_records import PeriodRecords, period_records
 from daibiao.papers.reports.checking.terms import ReadText
@@ -303,7 +303,7 @@ class PaperReader:
         return (*first_row[self.draft.text.count("\t", row_start, sentence.start) :],)
 
 
-def reader_of(draft: Draft, facts: ReportFacts) -> PaperReader:
+def read_paper(draft: Draft, facts: ReportFacts) -> PaperReader:
     """Return a reader of the draft, reusing a recent one for the same text and facts."""
     return _readers(facts).get(draft, lambda: PaperReader(draft, period_records(facts)))
 
