@@ -1,1 +1,1 @@
-"""Draft papers from the records, renew past reports, and sign and export them."""
+"""Draft official papers from the records, update past reports, and sign and export them."""

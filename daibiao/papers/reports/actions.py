@@ -1,4 +1,4 @@
-"""Actions that change the text of a report. `creation.py` creates one.
+"""The user's actions on a stored report: save, fix, undo, rename. `creation.py` creates one.
 
 Each reads and computes first. Only `write_draft` takes the write lock, and checks the version.
 """
@@ -58,22 +58,23 @@ from daibiao.papers.reports.writing.sentences.catalogue import subjects
 
 
 class TargetGone(Refused):
-    """The chip, blank or finding that the user clicked is no longer in the text."""
+    """The number, blank or finding that the user clicked is no longer in the text."""
 
     def __init__(self) -> None:
         super().__init__("这一处已经不在正文里了，没有改动。请看过现在的正文再按一次。")
 
 
 class NoNumber(Refused):
-    """The chosen figure or chart has no value in the report's period."""
+    """The chosen statistic or chart has no value in the report's period."""
 
 
 def save_text(
     *, report: Report, version: int, draft: Draft, by: Author, edited: Document | None = None
 ) -> Report:
-    """Save a draft that a person edited; `edited` has its links as the editor sent them.
+    """Save a text that a person edited as the report's next version.
 
-    Raises DraftConflict if `version` is stale, NotAllowed or NoDraft.
+    `edited` is the document as the editor sent it, with its values' links to records. Raises
+    DraftConflict if `version` is stale, NotAllowed or NoDraft.
     """
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
@@ -123,7 +124,7 @@ class VersionedSpan:
 
 
 def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -> Chip:
-    """Give the chip at `place` another figure, and return the new chip."""
+    """Make the live number (chip) at `place` show the statistic `code`; return the new chip."""
     report.must_be_written_by(by)
     draft, figure = draft_of_report(report), figure_of(code)
     counted = load_context(
@@ -145,7 +146,7 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
 
 
 def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list[ValueLink]:
-    """Return the clerk's link from the value at `start` to a figure; [] in generated text."""
+    """Return a link from the number at `start` to the statistic `code`; [] in generated text."""
     places = read_paper(draft, recent_facts(ReportScope.of_report(report))).places.values()
     chosen = (one for one in places if start in range(*one.span_in(draft)))
     link = Link(LinkAuthor.CLERK, (Operand(code),))
@@ -153,7 +154,7 @@ def _link_of_choice(report: Report, draft: Draft, start: int, code: str) -> list
 
 
 def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
-    """Turn a chip into plain text; a number is marked 【待核】."""
+    """Turn the live value (chip) at `place` into plain text; flag a number 【待核】 (to check)."""
     draft = draft_of_report(report)
     placed = draft.chip_at(place.start, place.end)
     if placed is None:
@@ -173,7 +174,7 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
 
 
 def take_in_statements(*, report: Report, codes: Collection[str], by: Author) -> None:
-    """Rewrite a generated report so that it includes the facts that the clerk just entered.
+    """Update a generated report with the numbers and answers that the clerk just entered.
 
     Missing paragraphs for `codes` are added. In a text that a person or a model wrote, only the
     values that are linked to the records are refreshed.
@@ -233,7 +234,7 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
 
 
 def settle_notes(*, report: Report, identities: Collection[str], by: Author) -> int:
-    """Confirm edited or quoted sentences, or mark comments as dealt with; return how many.
+    """Confirm edited or quoted sentences, or close comments; return how many.
 
     Raises TargetGone. `heed_finding` undoes this for an edit or a comment.
     """
@@ -270,7 +271,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
 
 @transaction.atomic
 def dress_report(*, report: Report, dress: ReportLetterhead, by: Author) -> None:
-    """Save the letterhead and closing used for exports, without changing the text.
+    """Save the report's letterhead and closing lines for exports, without changing its text.
 
     A signed edition keeps its letterhead, so a change bumps the version to allow signing again.
     """

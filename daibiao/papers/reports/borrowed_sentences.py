@@ -21,7 +21,7 @@ from daibiao.papers.reports.review.value_rows import RowGone
 
 @dataclass(frozen=True)
 class BorrowedRow:
-    """A sentence at `start` with open findings on words from another paper, and its fixes."""
+    """A sentence at offset `start` that seems copied from another paper, with its fixes."""
 
     start: int
     remarks: tuple[DraftFinding, ...]
@@ -53,7 +53,10 @@ def borrowed_rows(report: Report, review: PaperReview) -> list[BorrowedRow]:
 
 
 def take_alternative(*, report: Report, choice: str, by: Author) -> None:
-    """Apply fix `choice` to a copied sentence. Raises RowGone, NotAllowed, DraftConflict."""
+    """Apply the fix with the key `choice` to a sentence copied from another paper, and save.
+
+    Raises RowGone, NotAllowed, DraftConflict.
+    """
     report.must_be_written_by(by)
     with snapshot():
         rows = borrowed_rows(report, review_of(report))

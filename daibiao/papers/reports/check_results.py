@@ -1,4 +1,4 @@
-"""What the check of a text works with and finds: facts, and sentences with their problems."""
+"""Types for checking a text against the records: evidence, verdicts and sentence problems."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -17,12 +17,12 @@ _NEWS_LABEL_IN_DIGESTS = "信息稿原文："  # stored digests were taken of th
 
 @dataclass(frozen=True, kw_only=True)
 class FactTotal:
-    """The number of a fact that counts records. `name` is the fact's words, with # for it.
+    """A total counted from the records, as evidence for a sentence.
 
-    `code` is the figure that a chip can link to, and is empty for a remainder. `said` and `per` are
-    that chip's text and its 万. With `is_stock` it is counted on the cut-off day, otherwise over
-    the paper's period. Over several years, `note` names the years that are missing or typed by
-    hand.
+    `name` is its description, with # for the number. `code` names its statistic, and is empty for a
+    remainder. `said` is the number as a text shows it, and `per` its multiple (万). With `is_stock`
+    it is counted on the cut-off day, otherwise over the paper's period. Over several years, `note`
+    names the years that are missing or typed by hand.
     """
 
     code: str
@@ -40,7 +40,7 @@ class FactTotal:
 class Fact:
     """One line of evidence for a sentence: a total, a record, a news item or a typed statement.
 
-    `key` is the code of a figure, or cites a record. `story` is the free-text part of `text`;
+    `key` is the code of a statistic, or cites a record. `story` is the free-text part of `text`;
     `writing/sheet/outgoing.py` says what may be sent to a model. `source` is the text before names
     in a news item were masked. `is_unsolved` flags a matter that was not carried out. `address` is
     the record's register and row, and in a county's paper `town` is the code of its town. `columns`
@@ -98,13 +98,14 @@ class ValueVerdict(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class CheckedValue:
-    """A number, time or name with its verdict. `start` and `end` are offsets in its sentence.
+    """A number, time or name in a sentence, and whether it agrees with the records.
 
-    `counterpart` is the fact that it was compared with, and `correction` the words that would make
-    it agree. If it was not compared, it has the `likely` facts instead. `linker` chose the
-    counterpart, and `recorded` describes that value. A calculated value has its facts in
-    `operands`. `is_question`: it differs, but the counterpart is a guess. `is_filled`: it was
-    filled in from its link. `is_in_bulk`: one click linked it along with others.
+    `start` and `end` are offsets in the sentence. `counterpart` is the record or total that it was
+    compared with, and `correction` the words that would make it agree. If it was not compared, it
+    has `likely` candidates instead. `linker` is who chose the counterpart, and `recorded` describes
+    the recorded value. A calculated value has its inputs in `operands`. `is_question`: it differs,
+    but the counterpart is a guess. `is_filled`: the program copied it from the records.
+    `is_in_bulk`: one click chose its source along with others.
     """
 
     kind: ValueKind
@@ -125,7 +126,7 @@ class CheckedValue:
 
     @property
     def linked_by(self) -> str:
-        """A label for who linked the value to its record, or for a link made in bulk."""
+        """A label for who matched the value to its record, or that it was matched in bulk."""
         return IN_BULK if self.is_in_bulk else self.linker.label
 
     @property
@@ -133,7 +134,7 @@ class CheckedValue:
         return self.verdict is ValueVerdict.DIFFERS and not self.is_question
 
     def as_question(self) -> CheckedValue:
-        """Return a copy that differs only as a question for the clerk, with no correction."""
+        """Return a copy whose difference is a question for the clerk, with no correction."""
         return replace(self, verdict=ValueVerdict.DIFFERS, is_question=True, correction="")
 
     @property
@@ -164,7 +165,7 @@ class ProblemCause(StrEnum):
 
 @dataclass(frozen=True)
 class SentenceProblem:
-    """An error or a doubt in a sentence, at offsets that are equal if no words are to blame."""
+    """An error or a doubt at `start:end` of a sentence; an empty span means the whole sentence."""
 
     level: ProblemLevel
     cause: ProblemCause
@@ -175,10 +176,10 @@ class SentenceProblem:
 
 @dataclass(frozen=True, kw_only=True)
 class CheckedSentence:
-    """A sentence that a person or a model wrote, with its facts and what the check found.
+    """A sentence that a person or a model wrote, with its evidence (`facts`) and problems.
 
     `start` and `end` are offsets in the draft's text. `model` names the model that drafted it.
-    `found` are the keys of those facts that nobody cited, and the program found by their words.
+    `found` are the keys of the evidence that nobody cited and the program found by its words.
     """
 
     identity: str
@@ -205,7 +206,7 @@ class CheckedSentence:
 
     @property
     def unproved(self) -> tuple[range, ...]:
-        """The offsets, in the draft, of the numbers that do not agree with a fact."""
+        """The offsets, in the draft, of the sentence's numbers that no record confirms."""
         shift = self.end - len(self.text)  # review marks take room in the draft, but are no text
         return tuple(
             range(self.start + value.start, shift + value.end)

@@ -1,4 +1,4 @@
-"""Create a report and count its numbers."""
+"""Create a report from the records, a template or an earlier report."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
@@ -120,7 +120,7 @@ class ReportStart:
 
     @property
     def is_of_this_year(self) -> bool:
-        """Whether the `words` are a finished paper on the report's own year, and no template."""
+        """Whether the template's text is a finished paper on the report's year, with no blanks."""
         document = parse(self.words)
         has_blanks = any(slot.is_placeholder for slot in document.slots) or any(
             is_blank_cell(cell.text)
@@ -176,7 +176,7 @@ def start_report(*, start: ReportStart, by: Author) -> Report:
 
 
 def _with_lists(report: Report, form: OpenedForm, rest: Document, scope: ReportScope) -> Document:
-    """Return the document with the form's list rows filled in, and set `report.lists`."""
+    """Return the document with a table row for each listed record, and set `report.lists`."""
     draft, lists = form.with_lists(rest.draft, scope)
     report.lists, report.form_key = dump_lists(one.settings for one in lists), form.key
     return rest.with_text(draft)
@@ -203,7 +203,10 @@ def _store(report: Report, start: ReportStart, drafted: DraftedPaper, by: Author
 
 
 def _from_own_file(start: ReportStart) -> ReportStart:
-    """If the earlier report filled in a Word or Excel form, start from that empty form instead."""
+    """Return `start`, changed to use the empty Word or Excel form that its earlier report filled.
+
+    It is unchanged if the earlier report was not made from such a file.
+    """
     earlier = start.earlier
     if not (earlier and earlier.form_key and earlier.township == start.township):
         return start
@@ -226,7 +229,10 @@ def _from_own_file(start: ReportStart) -> ReportStart:
 def _initial_draft(
     start: ReportStart, form: OpenedForm, scope: ReportScope, by: Author
 ) -> tuple[Document, DraftedPaper]:
-    """Return the document whose fields and origins the new paper takes over, and that paper."""
+    """Return (source document, first draft) for a new report.
+
+    The report takes over the source's blanks, links to records and positions in the original file.
+    """
     if start.written:
         draft = hide_in_draft(start.written, mask_id_numbers)
         return Document(draft), DraftedPaper(draft, recent_facts(scope))

@@ -1,4 +1,4 @@
-"""Answer a typed question, or the county's pasted message, with figures and a sentence to copy."""
+"""Answer a typed question or a pasted message with statistics and a sentence to copy."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -54,7 +54,7 @@ _BETWEEN_QUESTIONS = re.compile(
 
 @dataclass(frozen=True)
 class AnsweredValue:
-    """A figure's formatted value, "" if unknown; `note` explains how it was obtained (`basis`)."""
+    """A statistic's value as text, "" if unknown; `basis` and `note` say how it was obtained."""
 
     figure: Figure
     text: str
@@ -78,7 +78,7 @@ class AnsweredValue:
 
 @dataclass(frozen=True)
 class FigureAnswer:
-    """The answer to a typed question: one figure if `is_sure`, else the likeliest few or none.
+    """The answer to a typed question: one statistic if `is_sure`, else the likeliest few or none.
 
     `unclear_time` holds the words of a time that was not understood; `period` is then the year.
     """
@@ -97,9 +97,9 @@ class FigureAnswer:
 
 @dataclass(frozen=True)
 class AskedFigures:
-    """The figures that a question may mean, best first, and the `days` that it names, if any.
+    """The statistics that a question may mean, best first, and the `days` that it names, if any.
 
-    `names_whom` means that it names a place, a person or 全镇.
+    `names_whom` means that the question names a place, a person or the whole town (全镇).
     """
 
     figures: tuple[Figure, ...] = ()
@@ -108,7 +108,7 @@ class AskedFigures:
 
 
 def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]:
-    """Return an answer for each part of the text that names a figure or asks how many.
+    """Return an answer for each part of the text that names a statistic or asks how many.
 
     A named period also applies to the parts after it. Other parts get no guessed answer.
     """
@@ -135,10 +135,10 @@ def answer_questions(text: str, town: Township, year: int) -> list[FigureAnswer]
 def read_question(
     words: str, place: Township | County, period: Period, unit: str = "", *, is_exact: bool = False
 ) -> AskedFigures:
-    """Return the figures and the period that a few typed words or their pinyin may ask for.
+    """Return the statistics and the period that a few typed words or their pinyin may ask for.
 
-    `unit` is the expected one, if known. 去年 and 两年来 are counted from `period`. With
-    `is_exact`, merely similar figures are left out. Raises Refused if a named time is not
+    `unit` is the expected one, if known. Relative times (去年, 两年来) are counted from `period`.
+    With `is_exact`, merely similar statistics are left out. Raises Refused if a named time is not
     understood.
     """
     names = names_of(place)
@@ -161,9 +161,9 @@ def read_question(
 
 
 def count_asked(words: str, town: Township, period: Period) -> tuple[Period, Counts]:
-    """Return the days that some words name, and the totals that they may mean, best first.
+    """Return the period that a search's `words` name, and the totals they may mean, best first.
 
-    Without a time they mean `period`. Raises Refused as `read_question` does.
+    Words without a time mean `period`. Raises Refused as `read_question` does.
     """
     asked = read_question(words, town, period)
     period, figures = asked.days or period, asked.figures[:MAX_RESULTS]
@@ -172,7 +172,10 @@ def count_asked(words: str, town: Township, period: Period) -> tuple[Period, Cou
 
 
 def names_of(place: Township | County) -> Names:
-    """Return the homes, villages, units and people that a question may name; a county has none."""
+    """Return the names of a town's deputies' homes, villages, units and people, by kind.
+
+    A question may mention any of them. A county has none.
+    """
     people = Person.objects.filter(township=place) if isinstance(place, Township) else None
     persons = [] if people is None else [*people.values_list("name", flat=True)]
     return {**places_of(place), Holds.PERSON: persons}
@@ -203,14 +206,14 @@ def _split_days(
 
 
 def unanswered_parts(text: str, answers: Sequence[FigureAnswer]) -> list[str]:
-    """Return the parts of a message of several questions that were not understood as one."""
+    """Return the parts of a message that got no answer; [] if no part got one."""
     answered = {answer.question for answer in answers}
     others = (part for part in _split_questions(text) if part not in answered)
     return [part for part in others if _read_time(part).rest.strip()] if answers else []
 
 
 def _figures_asked_for(words: str) -> list[Figure]:
-    """Return the figures that the words name; [] if no total is asked for: 下次接待日是哪天."""
+    """Return the statistics that the words name; [] if no total is asked for: 下次接待日是哪天."""
     match = match_figures(words)
     _, unit = split_unit(words)
     if match.is_by_vocabulary and (not unit or _NOT_THE_TOTAL.search(words)):
@@ -235,9 +238,10 @@ def _read_time(question: str) -> NamedPeriod:
 
 
 def _period_meant(named: NamedPeriod, town: Township, year: int, earlier: Period | None) -> Period:
-    """去年 is spoken from today, whichever `year` is selected.
+    """Return the period that a question's time words mean; by default it lies in `year`.
 
-    A part of a year lies in the year that was named before it.
+    "Last year" (去年) counts from today, whichever `year` is selected. A part of a year lies in the
+    year of the `earlier` question.
     """
     if named.names_a_year:
         year = named.year_from(timezone.localdate().year)
@@ -254,7 +258,7 @@ def count_values(
 
 
 def _in_context(figures: list[Figure], earlier: Sequence[FigureAnswer]) -> list[Figure]:
-    """Narrow the figures to the only one from the previous answer's register, if there is one.
+    """Return the only one of `figures` from the previous answer's register, or else them all.
 
     After 收了多少条, 办结多少 is about the same register.
     """

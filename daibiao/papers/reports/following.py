@@ -79,7 +79,7 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
         raise Refused("这份文稿所写的记录已作废或者改了年度，没有更正。请先核对那条记录。")
     if report.version != version:
         raise DraftConflict(report)
-    rows = sum(one.added + one.removed + one.changed for one in find_list_drifts(report))
+    rows = sum(drift.added + drift.removed + drift.changed for drift in find_list_drifts(report))
     if rows:
         follow_lists(report, by)
     draft, changes, reworded = _by_todays_records(report, is_asked=True)
@@ -100,7 +100,7 @@ def preview_records(report: Report) -> None:
 
 
 def preview_version(report: Report) -> int:
-    """Return the version under which the report's text is shown while it is not stored."""
+    """Return the stand-in version number for a report's text that is updated but not saved."""
     text = repr([paragraph.pieces for paragraph in draft_of_report(report).paragraphs])
     return PREVIEW_VERSIONS[crc32(text.encode()) % len(PREVIEW_VERSIONS)]
 
@@ -141,7 +141,7 @@ def _followed_values(report: Report) -> dict[str, Any]:
 
 @cached_on_facts
 def _followed_drafts(_: ReportFacts) -> dict[int, tuple[dict[str, Any] | None, dict[str, Any]]]:
-    """Return a cache of each report's stored fields, and of those that these facts change."""
+    """Return a cache, by report id, of stored field values and their updates from the records."""
     return {}
 
 
@@ -166,9 +166,9 @@ def _record_is_gone(report: Report) -> bool:
 def _by_todays_records(
     report: Report, *, is_asked: bool
 ) -> tuple[Draft, tuple[ChipChange, ...], int]:
-    """Return the recounted draft, its changed chips, and how many paragraphs were regenerated.
+    """Return (the draft updated from the records, changed values, paragraphs regenerated).
 
-    In the sentences of a person or a model, only numbers and figures change. Unless the user asked
+    In the sentences of a person or a model, only the live numbers change. Unless the user asked
     (`is_asked`), sentences are regenerated only once a value has changed, so that a release with
     other wordings leaves a draft alone.
     """
@@ -191,11 +191,14 @@ def _by_todays_records(
 def _quotes_changed_record(draft: Draft, counted: ReportContext) -> bool:
     """Whether a sentence that the program wrote quotes a record that is corrected or gone."""
     quoted = (
-        one for span in written_spans(draft) for one in draft.chips if one.start in range(*span)
+        placed
+        for span in written_spans(draft)
+        for placed in draft.chips
+        if placed.start in range(*span)
     )
     return any(
-        one.chip.cites_record and current_text(draft, one, counted) != one.chip.text
-        for one in quoted
+        placed.chip.cites_record and current_text(draft, placed, counted) != placed.chip.text
+        for placed in quoted
     )
 
 
@@ -205,13 +208,17 @@ def _describe_update(values: int, paragraphs: int) -> str:
 
 
 def _with_earlier_moves(report: Report, changes: Sequence[ChipChange]) -> tuple[ChipChange, ...]:
-    """Return the figures changed since the last edit, each with the value that it had then.
+    """Return the statistics changed since the last edit, each with the value that it had then.
 
     A record's former words are left out: they may have been corrected because they named somebody.
     """
     earlier = report.moved.get("changes", ())
-    moves = {(one["code"], one["paragraph"]): ChipChange(**one) for one in earlier}
-    for change in (one for one in changes if figure_of(one.code) or one.code == COLUMN_SUM):
+    moves = {(stored["code"], stored["paragraph"]): ChipChange(**stored) for stored in earlier}
+    for change in (
+        candidate
+        for candidate in changes
+        if figure_of(candidate.code) or candidate.code == COLUMN_SUM
+    ):
         first = moves.get((change.code, change.paragraph), change)
         moves[change.code, change.paragraph] = replace(change, old=first.old)
-    return tuple(one for one in moves.values() if one.old != one.new)
+    return tuple(move for move in moves.values() if move.old != move.new)

@@ -1,7 +1,7 @@
-"""A link says what a value in a text means: a recorded value, or a calculation on several.
+"""Links, which tie a value in a text to a recorded value, or to a calculation on several.
 
-It holds no number. Comparing and filling read the records as they are then, so a link outlasts a
-correction of the text or of a record.
+A link holds no number. Comparing and filling read the records as they are then, so a link outlasts
+a correction of the text or of a record.
 """
 
 from collections.abc import Mapping
@@ -27,7 +27,10 @@ class LinkAuthor(StrEnum):
 
 
 class Operand(NamedTuple):
-    """One value of the fact with this `key`. A total has only one, and needs no `selector`."""
+    """A reference to one recorded value: `key` names a total or a record, `selector` its value.
+
+    A total has only one value, and needs no `selector`.
+    """
 
     key: str
     selector: str = ""
@@ -35,12 +38,12 @@ class Operand(NamedTuple):
 
 @dataclass(frozen=True)
 class Link:
-    """The recorded values that a value in a text means; no `operands` means no record has it.
+    """A tie from a value in a text to the recorded values that it means (`operands`).
 
-    A `formula` names its operands v0, v1 and so on. Without one there is a single operand.
-    `has_filled`: the link wrote the value, so their being equal proves nothing. `is_unread`: a
-    model's query could not be used, so the clerk is asked. `is_in_bulk`: one click chose it for
-    several values at once.
+    No operands means that no record has the value. A `formula` names its operands v0, v1 and so on;
+    without one there is at most one operand. `has_filled`: the link wrote the value, so their being
+    equal proves nothing. `is_unread`: a model's query could not be used, so the clerk is asked.
+    `is_in_bulk`: one click chose it for several values at once.
     """
 
     linker: LinkAuthor
@@ -56,7 +59,7 @@ NO_LINKS: Links = {}
 
 
 def merge_links(earlier: Links, later: Links) -> dict[str, Link]:
-    """Merge two maps of links. A later link wins, but a model's never replaces the clerk's.
+    """Merge two maps of links to records; `later` wins, but a model's never beats the clerk's.
 
     The program's own links are not stored, so one of those only removes the earlier link.
     """

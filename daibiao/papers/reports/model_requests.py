@@ -1,4 +1,4 @@
-"""Send a report's requests to the model service, and find them again."""
+"""Send a report's prompts to the language model service, and look up the pending requests."""
 
 from typing import Any
 
@@ -29,7 +29,7 @@ def send_request(
     by: Author,
     context: dict[str, Any] | None = None,
 ) -> ModelRequest:
-    """Queue the prompt in place of the last request for that purpose.
+    """Queue a prompt for the language model, replacing the report's last one for that purpose.
 
     Raises NotAllowed, or Refused if that one still runs or nothing can be sent.
     """

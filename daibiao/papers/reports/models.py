@@ -29,7 +29,7 @@ RowT = TypeVar("RowT", bound=models.Model)
 
 
 class NotDeleted(models.Manager[RowT]):
-    """Leaves out the rows that a clerk has deleted, and may still bring back."""
+    """A model manager that leaves out soft-deleted rows."""
 
     def get_queryset(self) -> models.QuerySet[RowT]:
         return super().get_queryset().filter(deleted_at=None)
@@ -40,13 +40,13 @@ def empty_document() -> dict[str, Any]:
 
 
 class Template(SealingModel):
-    """A past report or a form, to be renewed or filled with current numbers.
+    """An uploaded past report or form, to be updated or filled with current numbers.
 
     `document` is the file as it was parsed (`drafts/parsing.py`), without residents' names; the
-    pictures are attachments of this row. A county's
-    template is offered to all its towns, which own the reports started from it. `is_borrowed`
-    is None unless the clerk said whose text it is. A county's form has its `form_key`, and its
-    `lists` and cells as the county has linked them (`filling/county_links.py`).
+    pictures are attachments of this row. A county's template is offered to all its towns, which own
+    the reports started from it. `is_borrowed` says whether another office wrote it, and is None
+    until the clerk says. A county's form has a `form_key` to recognise it by, and the sources that
+    the county chose for its `lists` and cells (`filling/county_links.py`).
     """
 
     township = models.ForeignKey(
@@ -93,10 +93,10 @@ class Template(SealingModel):
 
 
 class Meaning(SealingModel):
-    """The figure, without filters, that an office chose for a phrase in its papers.
+    """The statistic, without filters, that an office chose for a phrase in its papers.
 
-    Earlier releases also kept the choices of unsigned papers, so without `is_signed` the figure is
-    only suggested, never filled in.
+    Earlier releases also kept the choices of unsigned papers, so without `is_signed` the statistic
+    is only suggested, never filled in.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
@@ -122,7 +122,7 @@ class Meaning(SealingModel):
 
 
 class ProofreadingSettings(SealingModel):
-    """An office's disabled rules, accepted words and corrections; see `house_style.py`."""
+    """An office's proofreading settings: disabled rules, accepted words and corrections."""
 
     township = models.OneToOneField(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     disabled_rules = models.TextField("停用的规则", blank=True)
@@ -145,7 +145,7 @@ class RequestPurpose(StrEnum):
 
 
 class ApprovalStep(models.TextChoices):
-    """Where a draft stands with the chairperson."""
+    """The status of the chairperson's review of a draft."""
 
     ASKED = "asked", "等待审阅"
     REMARKED = "remarked", "写了意见"
@@ -246,7 +246,7 @@ class Report(SealingModel):
 
     @property
     def moved(self) -> dict[str, Any]:
-        """The last action's undo record if that was an automatic update from records; else {}."""
+        """The details of the last change if it was an automatic update from records; else {}."""
         is_automatic = self.pressed.get("version") == self.version and not self.pressed.get(
             "before"
         )
@@ -279,7 +279,7 @@ class Report(SealingModel):
 
 
 class KeptFinding(SealingModel):
-    """A dismissed finding, with the reason."""
+    """A proofreading finding that a person dismissed, with the reason."""
 
     report = models.ForeignKey(Report, verbose_name="报告", on_delete=models.CASCADE)
     identity = models.CharField("哪一处", max_length=32)
@@ -307,11 +307,12 @@ class KeptFinding(SealingModel):
 class Edition(SealingModel):
     """A signed copy of a report. It never changes; a correction makes the next edition.
 
-    `version` is the save of the report that was signed. `figures` are FrozenFigures, `findings` the
-    remaining proofreading findings with why they were left, `typed` the numbers that no register
-    counts, each with its source. `seal` is a hash of all but the letterhead `dress`, so merging a
-    town into another installation cannot renumber the rows in `figures`: it raises `key_offset`
-    instead. `copies` has the name and the paragraphs of each copy of a report that `is_for_each`.
+    `version` is the save of the report that was signed. `figures` are its statistics
+    (FrozenFigure), `findings` the remaining proofreading findings with why they were left, `typed`
+    the numbers that no register counts, each with its source. `seal` is a hash of all but the
+    letterhead `dress`, so merging a town into another installation cannot renumber the rows in
+    `figures`: it raises `key_offset` instead. `copies` has the name and the paragraphs of each copy
+    of a report that `is_for_each`.
     """
 
     report = models.ForeignKey(
@@ -372,7 +373,7 @@ class Publication(models.Model):
 
 
 class StoryPart(models.TextChoices):
-    """The section of a report for a news item that is about no event; values are topic keys."""
+    """The report section for a news item that belongs to no event; the values are topic keys."""
 
     SUGGESTIONS = "suggestion_cases", "代表建议"
     PROJECTS = "projects", "民生实事"
@@ -384,17 +385,19 @@ class StoryPart(models.TextChoices):
 def _other_day_in(text: str, event: Event | None) -> str:
     """Return the first date that the text names if none is the event's day; else ""."""
     day = event.held_on if event else None
-    named = [(words, one) for words in _DAY.findall(text) for one in read_text(words).days]
+    named = [
+        (words, read_day) for words in _DAY.findall(text) for read_day in read_text(words).days
+    ]
     if event is None or day is None or event.year_only or not named:
         return ""
-    for _, one in named:
-        if one.month == day.month and (event.month_only or one.day == day.day):
+    for _, named_day in named:
+        if named_day.month == day.month and (event.month_only or named_day.day == day.day):
             return ""
     return str(named[0][0])
 
 
 class RecordNote(SealingModel):
-    """The report material that the clerk keeps for one record (`book`, `row`).
+    """The clerk's notes on one record for use in reports; `book` and `row` are its register and id.
 
     `is_starred` marks the record for the report; see `stories/story.py` for its problem,
     action and result. `year` places a record that has no date. `material` is the text of a news
@@ -465,7 +468,7 @@ class RecordNote(SealingModel):
         return self.is_material_bound or (self.is_cleared and bool(self.corrections))
 
     def passage_for(self, event: Event | None) -> str:
-        """Return the passage, or "" if it names days and the event's is not among them.
+        """Return the clerk's text on the event; "" if it names days and none is the event's.
 
         That happens when the event's day is corrected after the passage was kept.
         """
@@ -508,9 +511,9 @@ class RecordNote(SealingModel):
 class StatedFact(SealingModel):
     """A number or an event that the clerk states because no register holds it.
 
-    `code` is a figure's code, `event.<subject>`, `speech.<detail>`, `year.<question>` or
-    `deputy.<key>.<question>`. A total of other days than a year or a half, or of a narrowed
-    figure, has its `first` and `last` day. So has a number that was typed into a `report`, whose
+    `code` is a statistic's code, `event.<subject>`, `speech.<detail>`, `year.<question>` or
+    `deputy.<key>.<question>`. A total of other days than a year or a half, or of a filtered
+    statistic, has its `first` and `last` day. So has a number that was typed into a `report`, whose
     code is `typed.<words>` (`facts/typed_values.py`).
     """
 
@@ -565,12 +568,13 @@ class WordExport(SealingModel):
 
 
 class FactSheet(SealingModel):
-    """The numbered facts that a model may cite in one paper, by place, form, period and record.
+    """The numbered list of totals and records that a language model may cite in one paper.
 
-    Each of the `entries` (`writing/sheet/entries.py`) keeps its number for good. They hold no text,
-    so a record that is erased or made secret leaves nothing behind here. A free-form paper is also
-    identified by the `line_digest` of its description. `past_report` says which earlier report goes
-    with the facts (`writing/sheet/past_report.py`).
+    There is one for each town or county, kind of paper, period and record. Each of the `entries`
+    (`writing/sheet/entries.py`) keeps its number for good. They hold no text, so a record that is
+    erased or made secret leaves nothing behind here. A free-form paper is also identified by the
+    `line_digest` of its description. `past_report` says which earlier report is sent with the list
+    (`writing/sheet/past_report.py`).
     """
 
     township = models.ForeignKey(

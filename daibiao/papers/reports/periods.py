@@ -52,7 +52,7 @@ def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[Re
 
 
 def month_spans(year: int) -> Iterator[ReportSpan]:
-    """The months, for which a county also collects figures."""
+    """Yield the twelve months of a year as report periods."""
     for month in range(1, 13):
         days = Period(date(year, month, 1), date(year, month, monthrange(year, month)[1]))
         yield ReportSpan(
@@ -61,7 +61,7 @@ def month_spans(year: int) -> Iterator[ReportSpan]:
 
 
 def last_year_span(year: int, office: Period) -> ReportSpan:
-    """The office's whole period of `year`, offered beside the spans of the year after it."""
+    """Return the office's reporting period of `year` as the "last year" choice of the next year."""
     return ReportSpan(key="last-year", name=f"{year}年度", period=office, title=f"{year}年")
 
 
@@ -83,7 +83,7 @@ def quarter_of(period: Period) -> str:
 
 
 def describe_period(period: Period) -> str:
-    """Name it in a few words: 2026年, 2026年第三季度, or else its first and last day."""
+    """Return a period's short name (2026年, 2026年第三季度), or else its first and last day."""
     year = period.first.year
     named = (span for span in spans_of(year, Period.year(year), ()) if span.period == period)
     if span := next(named, None):

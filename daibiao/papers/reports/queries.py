@@ -123,18 +123,21 @@ def earlier_of(report: Report) -> EarlierReport:
 
 
 def load_report_context(report: Report, codes: Iterable[str] = ()) -> ReportContext:
-    """Load today's values of the report's chips, and of the figures `codes`."""
+    """Load today's values of the report's live numbers (chips), and of the statistics `codes`."""
     facts = recent_facts(ReportScope.of_report(report))
     return load_chip_context(draft_of_report(report), facts, report.year, codes)
 
 
 def kept_of(report: Report) -> dict[str, KeptFinding]:
-    """Return the dismissed findings by identity."""
+    """Return the report's dismissed findings by their identity."""
     return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
 
 
 def spans(township: Township, year: int, office: Period) -> list[ReportSpan]:
-    """Return the periods that a report of that year can cover, the office's own first."""
+    """Return the periods that a report of that year can cover; the first is `office`.
+
+    `office` is the town's own reporting period of that year.
+    """
     days = (
         held_sessions(township)
         .filter(held_on__year__in=(year - 1, year))
@@ -157,7 +160,7 @@ def names_of(place: Township | County) -> list[str]:
 
 
 def places_of(place: Township | County) -> dict[Holds, list[str]]:
-    """Return a town's homes, villages and units for figure search; a county has too many."""
+    """Return the names of a town's deputies' homes, villages and units; none for a county."""
     town = place if isinstance(place, Township) else None
     models = ((Holds.HOME, Home), (Holds.VILLAGE, Village), (Holds.UNIT, HandlingUnit))
     return {

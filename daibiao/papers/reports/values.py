@@ -22,9 +22,9 @@ _ABOUT = "余多"
 
 @dataclass(frozen=True, kw_only=True)
 class FigureValue:
-    """One figure of the report: its value is None where the base of a rate is 0.
+    """A statistic's value for a report; None for a rate whose base is 0.
 
-    `unfilled` says why the value is only a count, and not the total.
+    `unfilled` says why the value is only a partial count, and not the total.
     """
 
     code: str
@@ -38,7 +38,10 @@ Values = Mapping[str, FigureValue]
 
 
 def format_for_slot(slot: Slot, counted: FigureValue, per: str = "") -> str | None:
-    """Exact number and measure word as the blank has it, without 多 or 余; None for no value."""
+    """Return a statistic's exact value with the blank's measure word; None without a value.
+
+    Any "more than" (多, 余) of the blank is dropped. `per` is the multiple to count in (万, 亿).
+    """
     if counted.value is None:
         return None
     unit = "".join(sign for sign in slot.unit if sign not in _ABOUT)
@@ -48,7 +51,7 @@ def format_for_slot(slot: Slot, counted: FigureValue, per: str = "") -> str | No
 
 
 def with_typed_number(blank: str, typed: str) -> str:
-    """Return the blank with the typed words in it: 60 makes XX份 60份.
+    """Return the blank with the typed number in place of its placeholder: 60 makes XX份 60份.
 
     Words that bring their own measure word take the place of the whole blank. Raises Refused for
     what no count can be, such as -3 or abc.
@@ -59,7 +62,7 @@ def with_typed_number(blank: str, typed: str) -> str:
     quantity = QUANTITY.match(blank) or GAP.match(f"共有{blank}", 2)
     if quantity and _NO_COUNT.search(typed) and not blank.endswith(_MAY_BE_NEGATIVE):
         raise Refused(f"“{typed}”不能填在“{blank}”里，没有保存。请填0或正数。")
-    if quantity is None or any(one["measure"] for one in QUANTITY.finditer(typed)):
+    if quantity is None or any(match["measure"] for match in QUANTITY.finditer(typed)):
         return typed
     start, end = quantity.span("number")
     before, after = quantity.string[quantity.start() : start], quantity.string[end:]
@@ -72,7 +75,7 @@ def with_typed_number(blank: str, typed: str) -> str:
 
 
 def _typed_day(blank: str, typed: str) -> str:
-    """Return 6.12 as 6月12日. Raises Refused if the month or the day would be lost."""
+    """Return typed numbers as a date: 6.12 as 6月12日. Raises Refused if they don't fit `blank`."""
     if "月" in typed:
         return typed
     numbers, units = re.findall(r"\d+", typed), [unit for unit in "月日" if unit in blank]
@@ -82,18 +85,18 @@ def _typed_day(blank: str, typed: str) -> str:
 
 
 def factor_of(slot: Slot) -> int:
-    """10,000 where the blank counts in 万."""
+    """Return the multiple that a blank counts in: 10,000 for 万, 100,000,000 for 亿, else 1."""
     return next((times for word, times in MULTIPLES if slot.unit.lstrip(_ABOUT)[:1] == word), 1)
 
 
 def format_number(value: Number) -> str:
-    """Digits without exponent, separator or trailing zeros: 58, 12.5, 0.3."""
+    """Return a number without exponent, separator or trailing zeros: 58, 12.5, 0.3."""
     text = format(Decimal(value).normalize(), "f")
     return text.rstrip("0").rstrip(".") if "." in text else text
 
 
 def format_value(value: Number | str | list[str] | None) -> str:
-    """Digits, or names; empty where there is none."""
+    """Return a number, a name or a list of names as text; "" for None."""
     if value is None or isinstance(value, str | list):
         return "、".join(value) if isinstance(value, list) else value or ""
     return format_number(value)
@@ -107,7 +110,7 @@ def as_cell(value: Number | str | list[str] | None, basis: Basis) -> Number | st
 
 
 def as_json(value: Number | None) -> int | float | None:
-    """A whole number as int, any other as float."""
+    """Return a whole number as int, any other as float, and None as None."""
     if value is None or isinstance(value, int):
         return value
     return int(value) if value == value.to_integral_value() else float(value)

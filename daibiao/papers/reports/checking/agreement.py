@@ -1,4 +1,4 @@
-"""Compare a value of a text with one recorded value, and word what the text should say."""
+"""Compare a value in a text with one recorded value, and write the message and the correction."""
 
 from decimal import ROUND_CEILING, ROUND_HALF_UP, Decimal
 
@@ -30,7 +30,10 @@ def are_kindred(said: ValueMention, value: RecordedValue) -> bool:
 
 
 def says_in_kindred_words(said: ValueMention, value: RecordedValue) -> bool:
-    """Whether the text's value agrees with the recorded one, allowing 名 for 人次 and such."""
+    """Whether the text's value agrees with the recorded one, allowing a related measure word.
+
+    For example, persons (名) may stand for attendances (人次).
+    """
     if said.amount and value.mention.amount and are_kindred(said, value):
         return said.amount.says(value.mention.amount)
     return said.says(value.mention)
@@ -75,7 +78,7 @@ def contradicts(said: ValueMention, value: RecordedValue) -> bool:
 
 
 def may_count_repeats(said: ValueMention, recorded: ValueMention) -> bool:
-    """Whether both are true if some came more than once: 50人 beside 66人次."""
+    """Whether two head counts are both true if some people came twice: 50人 beside 66人次."""
     if not (said.amount and recorded.amount):
         return False
     is_more = said.amount.value > recorded.amount.value

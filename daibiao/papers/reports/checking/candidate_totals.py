@@ -1,4 +1,4 @@
-"""Read a paper's numbers as filling reads its blanks, and load the totals that they name."""
+"""Find which statistic each number or blank of a paper may mean, and load those totals."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -29,12 +29,12 @@ MAX_TEXTS_KEPT = 4
 class NamedFigure:
     """The totals that one number or blank of a paper may count.
 
-    `names` has the total of its identified figure or best candidate, and perhaps an equally valid
-    one. With `is_certain` a blank would be filled from the first, and another number is an error;
-    with `is_likely` that is a question. `offers` are all candidates, and `codes` their figures.
-    `why` says why it is not filled, and `selection` which rows its text is about. `compared` has
-    last year's total if the number `is_change`, a rise or fall. `rivals` are the runner-up totals
-    of an unidentified number.
+    `names` has the total of its identified statistic or best candidate, and perhaps an equally
+    valid one. With `is_certain` a blank would be filled from the first, and another number is an
+    error; with `is_likely` that is a question. `offers` are all candidates, and `codes` their
+    statistics' codes. `why` says why it is not filled, and `selection` which rows its text is
+    about. `compared` has last year's total if the number `is_change`, a rise or fall. `rivals` are
+    the runner-up totals of an unidentified number.
     """
 
     names: tuple[Fact, ...] = ()
@@ -60,7 +60,7 @@ class FigureNamer:
         self._kept: LruCache[dict[int, NamedFigure]] = LruCache(MAX_TEXTS_KEPT)
 
     def figures_in(self, text: str, chosen: Chosen = NONE_CHOSEN) -> dict[int, NamedFigure]:
-        """Return the figures by the offsets of their numbers in the text."""
+        """Return the candidate statistics of each number or blank, by its offset in the text."""
         facts = self._book.facts
         if facts.scope.is_of_event:
             return {}
@@ -72,14 +72,14 @@ class FigureNamer:
         named = name_figures(text, town, chosen)
         codes = (
             code
-            for one in named
-            for code in (one.best, *one.also_true, _compared(one), *_rivals(one))
+            for binding in named
+            for code in (binding.best, *binding.also_true, _compared(binding), *_rivals(binding))
         )
         facts = self._book.facts
         counted = count_context(facts, facts.scope.year, town, (*codes, SESSIONS_HELD, CLASS_C))
         context = replace(counted, bindings={text: named})
         bindings = bindings_of(text, context)
-        return {one.slot.start: self._named(one, context) for one in bindings}
+        return {binding.slot.start: self._named(binding, context) for binding in bindings}
 
     def _named(self, binding: NumberBinding, context: ReportContext) -> NamedFigure:
         code, comparison = binding.best, binding.best.partition(AGAINST)[2]
@@ -114,9 +114,9 @@ class FigureNamer:
     def _totals(self, codes: Iterable[str], context: ReportContext) -> tuple[Fact, ...]:
         values = (context.values[code] for code in codes if code in context.values)
         return self._book.facts_of(
-            one.code
-            for one in values
-            if AGAINST in one.code or not is_doubtful_zero(one, context.values)
+            value.code
+            for value in values
+            if AGAINST in value.code or not is_doubtful_zero(value, context.values)
         )
 
 

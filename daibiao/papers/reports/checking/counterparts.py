@@ -1,6 +1,6 @@
 """Rank the recorded values that a value of a sentence may mean, by the words around it.
 
-This orders what is offered, and tells the values of one record or of several marks apart.
+This orders the suggestions, and chooses among the values of one record or of several cited ones.
 The value itself has no vote: 已完工4项 means the finished projects, although 4 were chosen.
 """
 
@@ -52,12 +52,13 @@ _OF_ONE_OCCASION = frozenset({"day", "session", ValueKind.VILLAGE, ValueKind.PER
 
 @dataclass(frozen=True, kw_only=True)
 class SentenceClues:
-    """A sentence with the clues to which facts it is about.
+    """A sentence with the clues to which records and totals it is about.
 
-    `cited` are the facts of its citations and chips, or of the sentence that it replaced, and
-    `nearby` those of its neighbours. `context` weighs the search terms of the heading and of
-    earlier sentences. `figures` are keyed by the offset of a number's digits. `event` is the one
-    that the paragraph named last. With `is_by_person`, the writer may know more than the facts say.
+    `cited` is the evidence of its citations and live values, or of the sentence that it replaced,
+    and `nearby` that of its neighbours. `context` weighs the search terms of the heading and of
+    earlier sentences. `figures` are the candidate statistics by the offset of a number's digits.
+    `event` is the one that the paragraph named last. With `is_by_person`, the writer may know more
+    than the records say.
     """
 
     text: ReadText
@@ -87,7 +88,7 @@ class SentenceClues:
         return next(own, NamedFigure())
 
     def with_hints(self, fact: Fact, score: float) -> float:
-        """Return a fact's score, raised if it is cited."""
+        """Return a fact's match score, raised if this sentence or a neighbour cites the fact."""
         if fact in self.cited:
             return score * CITED + CITED_BONUS
         return score * CITED_NEARBY if fact in self.nearby else score
@@ -253,7 +254,7 @@ class _Ranking:
         return factor if value.fact.key in contents().totals else factor * SELDOM_TOLD
 
     def _share_named(self, value: RecordedValue) -> float:
-        """Return 1 if the text's value has all the words naming the recorded one, 0.5 if none.
+        """Return a score factor: 1 if the text has all the words naming `value`, 0.5 if none.
 
         代表建议8件 shares as much with 重点督办代表建议 as with the whole, but lacks 重点督办.
         """

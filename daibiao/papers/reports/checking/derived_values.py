@@ -1,4 +1,4 @@
-"""Check shares and remainders against the whole that the text states and a record confirms."""
+"""Check a text's percentages and sums by arithmetic on its other numbers."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -17,13 +17,15 @@ Placed = Mapping[int, CheckedValue]  # amounts, by their offsets in the paper
 
 
 def derived_verdicts(text: str, amounts: Placed) -> dict[int, CheckedValue]:
-    """Return, by offset, new verdicts for amounts that the text's sums and shares decide."""
+    """Return new verdicts, by offset, for the amounts that the text's own arithmetic decides."""
     if len(amounts) < MIN_NUMBERS:
         return {}
     document, known = parse(text), dict(amounts)
     found: dict[int, CheckedValue] = {}
     for relation in (*sums.breakdowns(document), *rates.percentages(document)):
-        if not all(one.is_exact and one.start in known for one in _quantities(relation)):
+        if not all(
+            quantity.is_exact and quantity.start in known for quantity in _quantities(relation)
+        ):
             continue
         check = _check_sum if relation.formula.operation is Operation.SUM else _check_share
         verdicts = check(relation, known)
@@ -82,7 +84,7 @@ def _check_sum(relation: Relation, amounts: Placed) -> dict[int, CheckedValue]:
 
 
 def _unlinked(value: CheckedValue) -> CheckedValue:
-    """Return the value without its guessed counterpart, so that arithmetic can judge it."""
+    """Return the value without the record guessed for it, so that arithmetic can decide it."""
     return replace(value, counterpart=None, is_question=False)
 
 
@@ -91,7 +93,7 @@ def _quantities(relation: Relation) -> tuple[Quantity, ...]:
 
 
 def _is_open(value: CheckedValue) -> bool:
-    """Whether arithmetic may judge the value: it has only a guessed counterpart, or none.
+    """Whether arithmetic may decide the value's verdict: it has a guessed record, or none.
 
     Not if the clerk, rather than a model, said that no record has it.
     """

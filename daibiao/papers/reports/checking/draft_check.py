@@ -1,4 +1,4 @@
-"""Check every sentence of a draft that a person or a model wrote."""
+"""Check against the records every sentence of a draft that a person or a model wrote."""
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -63,12 +63,12 @@ def check_draft(
     *,
     chips: Sequence[ShownChip] | None = None,
 ) -> tuple[CheckedSentence, ...]:
-    """Check each sentence that a person or a model wrote; return the results in text order.
+    """Return each sentence by a person or a model, checked against the records, in text order.
 
     `readings` has a reviewing model's remark on each sentence that it read, by sentence key. A
-    value with one of the `links` is compared with that; for any other the program finds the record.
-    Given the current values of all `chips`, the whole paper is checked: also the sentences that
-    came with its template, and whether a chip is outdated.
+    value that `links` ties to a record is compared with that; for any other the program finds the
+    record. Given the current state of all live values (`chips`), the whole paper is checked: also
+    the sentences that came with its template, and whether a live value is outdated.
     """
     own = own_notes(draft, notes)
     unwritten = () if chips is None else (s for s in sentences_of(draft) if not s.is_written)
@@ -80,16 +80,18 @@ def check_draft(
     checked: list[CheckedSentence] = []
     for _, sentences in groupby(sentences_of(draft), key=lambda sentence: sentence.paragraph):
         checked += checker.check_paragraph([*sentences])
-    keys = {one.identity: key for one, key in reader.sentence_keys.items()} if readings else {}
+    keys = {keyed.identity: key for keyed, key in reader.sentence_keys.items()} if readings else {}
     outdated = [chip for chip in chips or () if chip.is_changed]
     return tuple(
-        _with_reading(_with_outdated(one, outdated), keys.get(one.identity, one.identity), readings)
-        for one in _with_derived_values(draft, checked)
+        _with_reading(
+            _with_outdated(result, outdated), keys.get(result.identity, result.identity), readings
+        )
+        for result in _with_derived_values(draft, checked)
     )
 
 
 def _with_outdated(sentence: CheckedSentence, outdated: Sequence[ShownChip]) -> CheckedSentence:
-    """Return the sentence with an error for each of its chips that the records have left behind."""
+    """Return the sentence with an error for each of its live values (chips) that is outdated."""
     problems = [
         SentenceProblem(
             ProblemLevel.ERROR,
@@ -117,23 +119,27 @@ def _with_derived_values(
 ) -> Iterator[CheckedSentence]:
     """Yield the sentences with sums and shares checked, and a problem for each difference."""
     amounts = {
-        one.start + value.start: value
-        for one in checked
-        for value in one.values
+        checked_sentence.start + value.start: value
+        for checked_sentence in checked
+        for value in checked_sentence.values
         if value.kind is ValueKind.AMOUNT
-        and draft.text.startswith(value.words, one.start + value.start)
+        and draft.text.startswith(value.words, checked_sentence.start + value.start)
     }
     derived = derived_verdicts(draft.text, amounts)
-    for one in checked:
-        values = tuple(derived.get(one.start + value.start, value) for value in one.values)
+    for sentence in checked:
+        values = tuple(
+            derived.get(sentence.start + value.start, value) for value in sentence.values
+        )
         errors = (_problem_of(value) for value in values if value.verdict is ValueVerdict.DIFFERS)
-        yield replace(one, values=values, problems=tuple(dict.fromkeys((*errors, *one.problems))))
+        yield replace(
+            sentence, values=values, problems=tuple(dict.fromkeys((*errors, *sentence.problems)))
+        )
 
 
 def _cited_keys(sentence: DraftSentence, note: MarginNote | None) -> list[str]:
-    """Return the keys of the facts that a sentence's note cites, and of the records it quotes.
+    """Return the keys of the evidence that a sentence's note cites, and of the records it quotes.
 
-    A total's chip is left out, or linking one number would change the verdicts on the others.
+    A live total is left out, or linking one number would change the verdicts on the others.
     """
     noted = (key for key, _ in (note.facts if note else None) or ())
     return [*dict.fromkeys([*noted, *(chip.code for chip in sentence.chips if chip.cites_record)])]
@@ -153,7 +159,7 @@ def _with_reading(
 
 @dataclass(frozen=True)
 class _Compared:
-    """A sentence with its values' verdicts. `told` are the facts it mentions, cited or not."""
+    """A sentence with its values' verdicts; `told` are the records and totals that it mentions."""
 
     sentence: DraftSentence
     statement: SentenceClues
@@ -167,7 +173,7 @@ class _Compared:
 
     @property
     def facts(self) -> tuple[Fact, ...]:
-        """The cited and mentioned facts, counting a record and its news item as one."""
+        """The cited and mentioned evidence, counting a record and its news item as one."""
         by_record: dict[object, Fact] = {}
         for fact in (*self.statement.cited, *self.told):
             by_record.setdefault(fact.address or fact.key, fact)
@@ -175,7 +181,11 @@ class _Compared:
 
 
 class _Checker:
-    """Checks the sentences that were written here (`own`), and those `carried` from a template."""
+    """Checks a paper's sentences against the records, a paragraph at a time.
+
+    `own` has the notes of the sentences that a person or a model wrote here, and `carried` of those
+    that came with a template.
+    """
 
     def __init__(
         self,
@@ -199,7 +209,7 @@ class _Checker:
         """Yield the checked sentences of a person or a model; generated ones are only context."""
         if not any(sentence.identity in self._own for sentence in sentences):
             return
-        keys = [_cited_keys(one, self._own.get(one.identity)) for one in sentences]
+        keys = [_cited_keys(member, self._own.get(member.identity)) for member in sentences]
         self._book.load(key for own in keys for key in own)
         cited = [self._book.facts_of(own) for own in keys]
         compared: list[_Compared] = []
@@ -222,16 +232,16 @@ class _Checker:
                 event=earlier[-1].event_after if earlier else None,
             )
             compared.append(self._compare(sentence, statement))
-        for position, one in enumerate(compared):
-            if one.sentence.identity in self._own:
+        for position, comparison in enumerate(compared):
+            if comparison.sentence.identity in self._own:
                 neighbours = compared[max(0, position - MAX_NEIGHBOURS) : position + MAX_NEIGHBOURS]
-                yield self._checked(one, neighbours)
+                yield self._checked(comparison, neighbours)
 
     def _context(self, sentence: DraftSentence, earlier: Sequence[_Compared]) -> Closeness:
         context = dict.fromkeys(terms_of(self._layout.heading_above(sentence)), EARLIER_WORDS)
-        for one in earlier:
-            weight = SENTENCE_BEFORE if one is earlier[-1] else EARLIER_WORDS
-            context |= dict.fromkeys(one.statement.text.terms, weight)
+        for compared in earlier:
+            weight = SENTENCE_BEFORE if compared is earlier[-1] else EARLIER_WORDS
+            context |= dict.fromkeys(compared.statement.text.terms, weight)
         return context
 
     def _figures(self, sentence: DraftSentence, text: ReadText) -> dict[int, NamedFigure]:
@@ -275,7 +285,7 @@ class _Checker:
         self, sentence: DraftSentence, statement: SentenceClues, places: Sequence[ValueSpan]
     ) -> SentenceComparison:
         values: list[CheckedValue] = []
-        by_offset = {one.mention.start: one for one in places}
+        by_offset = {span.mention.start: span for span in places}
         for mention in statement.text.mentions:
             if self._layout.counts_own_parts(sentence, mention):
                 continue
@@ -306,7 +316,7 @@ class _Checker:
         return SentenceComparison(tuple(values), tuple(known), statement.event)
 
     def _linked(self, by_program: CheckedValue, place: ValueSpan) -> CheckedValue:
-        """Return a value's verdict by its stored link.
+        """Return a value's verdict against the record that the clerk or a model linked it to.
 
         The verdict `by_program` is used where a model's link is no longer valid or names no record.
         """
@@ -345,7 +355,7 @@ class _Checker:
     def _compare_chip(
         self, chip: Chip, mention: ValueMention, sentence: DraftSentence, statement: SentenceClues
     ) -> CheckedValue:
-        """Return a chip's verdict. In a template's sentence it was filled in, and agrees.
+        """Return the verdict on a live value (chip); in a template's sentence it always agrees.
 
         Where somebody wrote the sentence, its words may have come to name another total or unit.
         """
@@ -360,14 +370,14 @@ class _Checker:
             words=mention.words,
             verdict=ValueVerdict.AGREES,
             counterpart=fact,
-            recorded=next((one.name for one in values if mention.says(one.mention)), ""),
+            recorded=next((value.name for value in values if mention.says(value.mention)), ""),
             is_filled=is_filled,
         )
 
     def _other_total(
         self, chip: Chip, mention: ValueMention, sentence: DraftSentence, statement: SentenceClues
     ) -> CheckedValue | None:
-        """Return how a chip differs from the total that the words around it name, or None.
+        """Return a verdict if the words around a live number name another total; else None.
 
         In a model's sentence that is an error, not a question: an earlier release made a chip of
         any equal number there.
@@ -493,7 +503,7 @@ def _problem_of(value: CheckedValue) -> SentenceProblem:
 
 
 def _unless_it_agrees(linked: CheckedValue, by_program: CheckedValue) -> CheckedValue:
-    """Return the `linked` verdict, softened to a question if only a model's link faults it.
+    """Return the `linked` verdict, softened to a question if a model may have the wrong record.
 
     That is so when the number agrees with the record that the program found.
     """

@@ -1,4 +1,4 @@
-"""Index the facts of a period by their terms, and list the values that each records."""
+"""A search index of a period's records and totals, with the numbers, dates and names in each."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -20,7 +20,7 @@ MIN_FACTS = 100  # rarity is taken among at least so many, or nothing is rare in
 
 @dataclass(frozen=True, eq=False)
 class RecordedValue:
-    """A number, time or name in a fact; `name` is the words around it.
+    """A number, time or name in a record, a news item or a total; `name` is the words around it.
 
     `label` has the search terms of `name`, and `sentence` those of its sentence if it is in a news
     item. The fact's first value of each family `is_main`.
@@ -35,7 +35,7 @@ class RecordedValue:
 
 
 class IndexedFact:
-    """A fact with its values, and a weight from 0 to 1 for each of its search terms."""
+    """A record or total in the search index: its values, and a weight (0 to 1) for each term."""
 
     def __init__(self, fact: Fact, reader: MentionReader) -> None:
         self.fact = fact
@@ -93,12 +93,16 @@ class IndexedFact:
         own, in_item = (
             [v for v in alike if bool(v.sentence) is is_news] for is_news in (False, True)
         )
-        if equal := next((one for one in own if one.mention.term == told.mention.term), None):
+        if equal := next(
+            (column for column in own if column.mention.term == told.mention.term), None
+        ):
             return equal
         label = {term for term in told.label if len(term) > 1}
-        untold = (one for one in own if not any(v.mention.says(one.mention) for v in in_item))
+        untold = (
+            column for column in own if not any(v.mention.says(column.mention) for v in in_item)
+        )
         is_only = told.mention.amount is not None and in_item == [told]
-        return next((one for one in untold if is_only and label & one.label), None)
+        return next((column for column in untold if is_only and label & column.label), None)
 
     def _total_values(self, total: FactTotal) -> Iterator[RecordedValue]:
         """Yield a total's number once for each of its names, then any village or month in it."""
@@ -132,10 +136,10 @@ class _Memo[Value](dict[str, Value]):
 
 
 class FactIndex:
-    """A search index of facts. Searching does not change results, so requests may share it.
+    """A search index of records and totals; searching changes nothing, so requests may share it.
 
     The `facts` are indexed at the first search. Until then, `completed` may supply the full version
-    of a single fact. Entries of an `earlier` index with the same reader are reused.
+    of a single fact. Entries of an `earlier` index with the same `reader` are reused.
     """
 
     def __init__(
@@ -167,7 +171,7 @@ class FactIndex:
         return entry if entry and is_same else IndexedFact(fact, self.reader)
 
     def entry(self, fact: Fact) -> IndexedFact:
-        """Return the fact as indexed; one that is not in the index is read now."""
+        """Return the fact's index entry, building one if the fact is not in the index."""
         completed = None if "_entries" in vars(self) else self._completed(fact)
         if completed is None and fact in self._entries:
             return self._entries[fact]
@@ -199,7 +203,7 @@ class FactIndex:
                 yield entry.fact
 
     def rarity(self, term: str) -> float:
-        """Return a search term's weight: about 1 for a character pair in only one fact."""
+        """Return a search term's weight: about 1 for a character pair that only one entry has."""
         return self._rarities[term]
 
     def label_weight(self, terms: Iterable[str]) -> float:

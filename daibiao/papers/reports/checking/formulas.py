@@ -1,4 +1,4 @@
-"""Calculate a link's formula. It is parsed into a tree and walked; nothing is run as code."""
+"""Evaluate arithmetic on recorded values. A formula is parsed and walked, never run as code."""
 
 import ast
 import operator
@@ -18,7 +18,10 @@ _OPERATIONS: dict[type[ast.operator], Callable[[Decimal, Decimal], Decimal]] = {
 
 
 def calculate(formula: str, operands: Sequence[Decimal]) -> Decimal | None:
-    """Return the result; None for a division by 0, or anything beyond the four operations."""
+    """Return the value of an arithmetic formula in which v0, v1, … are the `operands`.
+
+    None for a division by 0, or for anything beyond the four operations.
+    """
     if len(formula) > MAX_FORMULA_CHARS:
         return None
     values = {OPERAND_NAME.format(index): value for index, value in enumerate(operands)}

@@ -21,7 +21,7 @@ _NOT_ONE_OWN_EVENT = lazy_re(
 def head_count_problems(
     text: str, mentions: Sequence[ValueMention], scope: ReportScope
 ) -> Iterator[SentenceProblem]:
-    """Yield an error for 30名代表参加 where fewer held a seat in the whole period."""
+    """Yield an error where more deputies attend an event (30名代表参加) than held a seat."""
     for mention in mentions:
         amount = mention.amount
         if not amount or amount.family != "名" or not _ATTENDING.match(text, mention.end):

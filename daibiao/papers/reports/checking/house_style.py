@@ -8,7 +8,7 @@ from daibiao.text.proofreading.facts import HouseStyle
 
 
 def settings_of(township: Township) -> ProofreadingSettings:
-    """Return the stored settings, or unsaved empty ones."""
+    """Return the town's stored proofreading settings, or unsaved empty ones."""
     stored = ProofreadingSettings.objects.filter(township=township).first()
     return stored or ProofreadingSettings(township=township)
 

@@ -1,4 +1,4 @@
-"""Find the recorded value that a link stands for, and compare a text's value with it."""
+"""Look up the recorded value that a text's value is linked to, and compare the two."""
 
 from collections import Counter
 from dataclasses import dataclass, replace
@@ -39,7 +39,7 @@ _TENTH = Decimal("0.1")
 
 @dataclass(frozen=True)
 class LinkedValue:
-    """A link's current value, from its only operand or its formula, with the facts used."""
+    """The current recorded or calculated value that a link points to, with its evidence."""
 
     value: RecordedValue
     facts: tuple[Fact, ...]
@@ -58,7 +58,7 @@ class LinkedValue:
 
 
 def operands_of(fact: Fact, index: FactIndex) -> dict[Operand, RecordedValue]:
-    """Return each value of a fact, keyed by the operand with which a link refers to it.
+    """Return each value of a record or total, keyed by a stable reference to it (Operand).
 
     The operand hashes the words around the value, which outlast a recount.
     """
@@ -88,7 +88,7 @@ def may_stand_for(said: ValueMention, recorded: ValueMention) -> bool:
 
 
 def resolve(link: Link, said: ValueMention, records: ComparedRecords) -> LinkedValue | None:
-    """Return a link's current value; None if that is gone, or is not of the kind of `said`."""
+    """Return the recorded value that a link points to; None if gone or not of `said`'s kind."""
     values = []
     for operand in link.operands:
         fact = records.fact(operand.key)
@@ -126,7 +126,7 @@ def _calculated(
     terms = _OPERAND.sub(lambda name: values[int(name[1])].mention.words, formula.translate(_SIGNS))
     mention = amount_mention(Amount(0, 0, (0, 0), shown, said.amount.unit), words)
     value = replace(values[0], mention=mention, name=f"{terms}＝{words}")
-    return LinkedValue(value, tuple(dict.fromkeys(one.fact for one in values)), result)
+    return LinkedValue(value, tuple(dict.fromkeys(operand.fact for operand in values)), result)
 
 
 def compare_linked(said: ValueMention, link: Link, records: ComparedRecords) -> CheckedValue | None:

@@ -1,4 +1,4 @@
-"""Put links on a document's values, and make a chip of each number that agrees with a total."""
+"""Tie a document's values to their records, and make numbers that match a total update with it."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -24,7 +24,7 @@ from daibiao.papers.reports.links import NO_LINKS, Links
 
 
 def with_links(document: Document, links: Links, facts: ReportFacts) -> Document:
-    """Return the document with each link on the value that has its key; others are dropped."""
+    """Return the document with `links` attached to its values by key; unknown keys are dropped."""
     places = read_paper(document.draft, facts).places if links else {}
     return document.with_links(
         ValueLink(*places[key].span_in(document.draft), key, link)
@@ -34,32 +34,35 @@ def with_links(document: Document, links: Links, facts: ReportFacts) -> Document
 
 
 def links_in(draft: Draft, before: Document, facts: ReportFacts) -> list[ValueLink]:
-    """Return the links of `before` as they are in a `draft` in which a few words have changed.
+    """Return the value links of `before`, moved to their offsets in a slightly edited `draft`.
 
     A key hashes its sentence's words, so that a link lapses when they are rewritten. Filling a
     blank or mending a slip is no rewriting, so each link gets the key that its value has now.
     """
     valid = read_paper(before.draft, facts).places if before.links else {}
-    linked = [one for one in before.linked_values if one.key in valid]
+    linked = [value for value in before.linked_values if value.key in valid]
     places = read_paper(draft, facts).places if linked else {}
     spans = {key: place.span_in(draft) for key, place in places.items()}
     keys = {start: key for key, (start, _) in spans.items()}
     lapsed = (
-        ValueLink(*valid[one.key].span_in(before.draft), one.key, one.link)
-        for one in linked
-        if one.key not in spans
+        ValueLink(*valid[value.key].span_in(before.draft), value.key, value.link)
+        for value in linked
+        if value.key not in spans
     )
     followed = follow_fields([*lapsed], before.draft.text, draft.text)
-    renamed = (replace(one, key=keys[one.start]) for one in followed if one.start in keys)
+    renamed = (replace(value, key=keys[value.start]) for value in followed if value.start in keys)
     return [
-        replace(one, start=spans[one.key][0], end=spans[one.key][1])
-        for one in (*linked, *renamed)
-        if one.key in spans
+        replace(value, start=spans[value.key][0], end=spans[value.key][1])
+        for value in (*linked, *renamed)
+        if value.key in spans
     ]
 
 
 def with_values(document: Document, draft: Draft, facts: ReportFacts) -> Document:
-    """Return the document with a text that has the same sentences, but other values or chips."""
+    """Return the document with `draft` as its text, keeping its notes and links to records.
+
+    `draft` must have the same sentences, and may differ only in their values.
+    """
     if draft == document.draft:
         return document
     notes = carry_notes(document.notes, document.draft, draft)
@@ -74,7 +77,7 @@ def link_numbers(
     skipped: Collection[str] = (),
     links: Links = NO_LINKS,
 ) -> tuple[Draft, list[MarginNote]]:
-    """Turn each number that agrees with a total into a chip; return the draft and its notes.
+    """Make each number that agrees with a total a live one (chip); return the draft and notes.
 
     No word changes. Sentences with the identities `skipped` stay as they are.
     """
@@ -94,7 +97,7 @@ def link_numbers(
 
 
 def carry_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> list[MarginNote]:
-    """Return the notes for a draft that has the same sentences with other chips or values."""
+    """Return the margin notes re-keyed for `after`, the same sentences with other values."""
     pairs = zip(sentences_of(before), sentences_of(after), strict=True)
     identities = {old.identity: new.identity for old, new in pairs}
     return [
@@ -112,7 +115,10 @@ def _chips_for(sentence: CheckedSentence) -> Iterator[tuple[int, Chip]]:
 
 
 def _chip_for(value: CheckedValue) -> Chip | None:
-    """Return a chip for a number that agrees with a total, with any 近 or 余; else None."""
+    """Return a live number (chip) for a written number that agrees with a total; else None.
+
+    The chip keeps any rounding word, such as 近 or 余.
+    """
     total = value.counterpart.total if value.counterpart else None
     if value.kind is not ValueKind.AMOUNT or value.verdict is not ValueVerdict.AGREES:
         return None

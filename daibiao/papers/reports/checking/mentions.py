@@ -1,6 +1,6 @@
 """Find the values of a text: amounts, times, ordinals, villages, units and persons.
 
-A sentence and a fact are read alike, so that their values can be compared.
+A sentence and a record's text are read alike, so that their values can be compared.
 """
 
 from collections.abc import Iterator
@@ -86,7 +86,7 @@ class MentionReader:
         self.names, self.year = names, year
 
     def read(self, text: str, year: int | None = None) -> list[ValueMention]:
-        """Return the values in order; `year` is the text's own, where it is not the paper's."""
+        """Return the text's amounts, times and names in order; `year` overrides the paper's."""
         mentions = [
             ValueMention(kind, kind, start, end, text[start:end], name=name, may_be_a_word=is_word)
             for kind, start, end, name, is_word in self.names.find(text)
@@ -133,7 +133,10 @@ def _ordinals(text: str) -> Iterator[ValueMention]:
 
 
 def _is_figure_of_speech(amount: Amount, text: str) -> bool:
-    """一 is mostly an article. It counts at the end of a clause, and in 召开一次人代会."""
+    """Whether a number in Chinese characters is an idiom or an article rather than a count.
+
+    一 is mostly an article. It counts at the end of a clause, and in 召开一次人代会.
+    """
     if not amount.is_in_words:
         return False
     if amount.bound is Bound.VAGUE:

@@ -48,13 +48,13 @@ class NamedEvent:
     is_earlier: bool = False
 
     def carried_past(self, text: str) -> NamedEvent | None:
-        """Return the event for the next sentence; None if `text` moves on, as with 全年."""
+        """Return the event as context for the next sentence; None if `text` leaves it (全年)."""
         if _ENDS_EVENT.search(text, self.since):
             return None
         return replace(self, since=0, is_earlier=True)
 
     def owns(self, amount: ValueMention, text: str, meant: Fact | None) -> bool:
-        """Whether an amount belongs to this event; `meant` is the fact that its words suggest.
+        """Whether an amount belongs to this event; `meant` is the evidence its words suggest.
 
         Not if the text has moved on to another matter, or to a total that no such event adds to.
         """
@@ -67,7 +67,10 @@ class NamedEvent:
             return True
         if meant.total is None:
             return False
-        summed = {*_OF_ANY_EVENT, *(one for slug in registers for one in _SUMMED_IN.get(slug, ()))}
+        summed = {
+            *_OF_ANY_EVENT,
+            *(register for slug in registers for register in _SUMMED_IN.get(slug, ())),
+        }
         return not self.is_earlier or register_of(meant.key) in summed
 
 
@@ -78,7 +81,7 @@ def event_after(
     before: NamedEvent | None,
     index: FactIndex,
 ) -> NamedEvent | None:
-    """Return the event that the text speaks of after this value, which has its verdict already.
+    """Return the event that the text is about after `mention`, whose verdict is `value`; or None.
 
     A day names an event even if no record has it. A month or a session's number does so only where
     its record was found.
@@ -104,7 +107,7 @@ def event_after(
 
 
 def refers_to_event(text: str, amount: ValueMention) -> bool:
-    """Whether words such as 当天 or 与会 tie the amount to an event that was named before."""
+    """Whether words such as "that day" (当天, 与会) tie the amount to an event named before."""
     return _REFERS_TO_EVENT.search(text, 0, amount.start) is not None
 
 

@@ -43,7 +43,7 @@ class FoundName(NamedTuple):
 
 
 class NameReader:
-    """Knows the names of one town or county, and guesses at others.
+    """Finds one town's or county's people, villages and units in a text, and guesses at others.
 
     No name is read inside one of the `places`, such as the town's own.
     """
@@ -73,7 +73,7 @@ class NameReader:
         self._village_stems = {_VILLAGE_SUFFIX.sub("", village) for village in villages}
 
     def find(self, text: str) -> Iterator[FoundName]:
-        """Yield the known names, then the guesses."""
+        """Yield the registered names in the text, then the words that only look like names."""
         taken = [*self._finder.spans(text)]
         for start, end in taken:
             kind, name = self._known[text[start:end]]
@@ -96,7 +96,7 @@ class NameReader:
         return any(Hamming.distance(stem, known) == 1 for known in self._village_stems)
 
     def _misspelt(self, text: str) -> Iterator[tuple[int, int]]:
-        """Yield the names that differ from a known one in one character: 卢学斌 for 卢学彬."""
+        """Yield the spans of names one character off a known person's: 卢学斌 for 卢学彬."""
         for at in (at for at, sign in enumerate(text) if sign in SURNAMES):
             name = text[at : at + MAX_NAME_LENGTH]
             is_near = name.isalpha() and not self._near_misses.isdisjoint(_with_a_gap(name))

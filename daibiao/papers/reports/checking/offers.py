@@ -1,4 +1,4 @@
-"""Find the recorded value whose words are most like those of a blank. It is only ever offered."""
+"""Suggest for a blank the recorded value with the most similar wording. It is never filled in."""
 
 from collections.abc import Iterator
 
@@ -19,7 +19,7 @@ def offered_by_words(place: ValueSpan, reader: PaperReader) -> Iterator[Operand]
     A value in a record's column is preferred to the same one in its news item.
     """
     sentence, index = place.sentence, reader.period.records.index
-    mentions = [one.mention for one in reader.places_in(sentence)]
+    mentions = [span.mention for span in reader.places_in(sentence)]
     statement = SentenceClues(text=ReadText(sentence.text, mentions))
     has_total = not reader.figure_at(place).selection.narrows
     ranked = [

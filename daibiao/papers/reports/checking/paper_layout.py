@@ -1,4 +1,4 @@
-"""Say where a sentence stands in its paper: in the review or the plans, below which heading."""
+"""Tell where a sentence is in its paper: past work or future plans, and below which heading."""
 
 from itertools import groupby
 
@@ -16,9 +16,10 @@ _ANNOUNCES = lazy_re("以下|如下|下面|做好|抓好|报告")
 
 
 class PaperLayout:
-    """Tells which part of a paper a sentence is in: the review, shortcomings or plans.
+    """Tells which part of a paper a sentence is in: past work, shortcomings or future plans.
 
-    A table or an annex is never in the plans, unless the whole paper is a plan: 工作要点.
+    A table or an annex is never in the future plans, unless the whole paper is a work plan
+    (工作要点).
     """
 
     def __init__(self, draft: Draft) -> None:
@@ -51,7 +52,7 @@ class PaperLayout:
                 self._plans.add(index)
 
     def _ends_outlook(self, paragraph: Paragraph, index: int) -> bool:
-        """Whether a heading ends a passage of plans by resuming the review's numbering."""
+        """Whether a heading ends a passage on future work by resuming the earlier numbering."""
         if not paragraph.level or index - 1 not in self._outlook:
             return False
         if paragraph.text.lstrip("（(").startswith(("一", "1")):
@@ -81,7 +82,7 @@ class PaperLayout:
         return sentence.paragraph not in self._outlook
 
     def is_plan(self, sentence: DraftSentence) -> bool:
-        """Whether the sentence is in the plans; not one that opens with 去年 in a work plan."""
+        """Whether the sentence is about future work; not one on last year in a work plan."""
         looks_back = self._is_all_plan and sentence.text.startswith(_LOOKS_BACK)
         return sentence.paragraph in self._plans and not looks_back
 
@@ -101,7 +102,7 @@ class PaperLayout:
         return self._draft.paragraphs[sentence.paragraph].kind not in _WITHOUT_FACTS
 
     def counts_own_parts(self, sentence: DraftSentence, mention: ValueMention) -> bool:
-        """Whether the number announces what the paper says next: 重点做好五项工作。"""
+        """Whether the number only counts the paper's next points: 重点做好五项工作。"""
         if mention.amount is None or not mention.amount.is_in_words:
             return False
         text = sentence.text

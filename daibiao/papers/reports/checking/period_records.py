@@ -1,4 +1,4 @@
-"""Load what the check needs of a period's records, once for as long as they stay the same."""
+"""Load and cache a period's records for checking texts, until a record changes."""
 
 from functools import cached_property
 from itertools import chain
@@ -26,7 +26,7 @@ _PRIVATE_REGISTERS = frozenset({"opinions", "disputes", "visits", "households"})
 
 
 class SentenceComparison(NamedTuple):
-    """A sentence's verdicts, the facts that it mentions (`told`), and the last `event` named."""
+    """A sentence's verdicts, the records and totals it mentions (`told`), and its last `event`."""
 
     values: tuple[CheckedValue, ...]
     told: tuple[Fact, ...]
@@ -51,7 +51,7 @@ class PeriodRecords:
         )
 
     def _new_index(self) -> FactIndex:
-        """Return a new fact index, reusing the last one's entries if the known names are equal."""
+        """Return a new search index, reusing the last one's entries if the names are the same."""
         facts, people = self.book.facts, self.book.facts.residents.people
         names = {*people.officials, self.book.speaker}, people.villages, people.units, people.places
         earlier_names, earlier = facts.kept.get(_INDEX, (None, None))
@@ -80,7 +80,7 @@ def period_records(facts: ReportFacts) -> PeriodRecords:
 
 
 def _is_work(fact: Fact) -> bool:
-    """Whether the fact shows work done in the period; a roster or a plan does not."""
+    """Whether a record or total shows work done in the period; a roster or a work plan does not."""
     if fact.total:
         return bool(fact.total.value) and not fact.total.is_stock and fact.key in contents().totals
     return fact.address is not None and fact.address[0] not in {"plan-items", "industry-leaders"}

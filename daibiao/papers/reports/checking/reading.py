@@ -1,7 +1,8 @@
-"""Read the values and blanks of a paper's sentences, and give each the key of its place.
+"""Find the numbers, dates, names and blanks of a paper's sentences, and give each a stable key.
 
-A key covers the sentence's words without its numbers and days. So a link stays when a blank is
-filled, a value is corrected or another sentence is edited, and lapses when its own words change.
+A key covers the sentence's words without its numbers and days. So a value's link to its record
+stays when a blank is filled, a value is corrected or another sentence is edited, and lapses when
+the sentence is reworded.
 """
 
 from collections import defaultdict
@@ -58,7 +59,7 @@ _Wording = tuple[str, Sequence[tuple[int, ValueMention, bool]]]
 
 @dataclass(frozen=True)
 class ValueSpan:
-    """A number, time, name or blank in a sentence, with the `key` under which it is linked.
+    """A number, time, name or blank in a sentence; its link to a record is stored under `key`.
 
     The `mention` of a blank has only its kind and unit.
     """
@@ -69,7 +70,7 @@ class ValueSpan:
     is_blank: bool = False
 
     def span_in(self, draft: Draft) -> tuple[int, int]:
-        """Return the value's offsets in the draft's text, allowing for marks such as 【待核】."""
+        """Return the value's offsets in the draft's text, allowing for flags such as 【待核】."""
         start, end = (
             self.sentence.start + self.mention.start,
             self.sentence.start + self.mention.end,
@@ -89,7 +90,7 @@ class PaperReader:
         self._linked: dict[int, str] = {}
 
     def with_links(self, links: Links) -> PaperReader:
-        """Return a reader that knows the linked figures, as context for the numbers after them."""
+        """Return a PaperReader that takes the linked statistics as context for later numbers."""
         places = ((self.places.get(key), link) for key, link in links.items() if link.operands)
         linked = {
             place.span_in(self.draft)[0]: link.operands[0].key
@@ -116,15 +117,21 @@ class PaperReader:
     ) -> ReadText:
         """Find a sentence's values without the cache, skipping residents' names and `skipped`.
 
-        `text` is the sentence with words such as 去年 shifted to the reported year.
+        `text` is the sentence with words such as "last year" (去年) shifted to the reported year.
         """
         unread = [*self.period.resident_spans(sentence.text), *skipped]
         mentions = [
-            replace(one, words=sentence.text[one.start : one.end]) if one.time else one
-            for one in self.period.records.index.reader.read(blanked(text, unread))
+            replace(mention, words=sentence.text[mention.start : mention.end])
+            if mention.time
+            else mention
+            for mention in self.period.records.index.reader.read(blanked(text, unread))
         ]
-        headings = {one.start: self._heading(sentence, one.start) for one in mentions if one.amount}
-        in_cells = [_in_its_cell(one, headings.get(one.start, "")) for one in mentions]
+        headings = {
+            mention.start: self._heading(sentence, mention.start)
+            for mention in mentions
+            if mention.amount
+        }
+        in_cells = [_in_its_cell(mention, headings.get(mention.start, "")) for mention in mentions]
         return ReadText(text, in_cells, headings)
 
     def figures_in(self, sentence: DraftSentence) -> dict[int, NamedFigure]:
@@ -137,12 +144,14 @@ class PaperReader:
         }
 
     def figure_at(self, place: ValueSpan) -> NamedFigure:
-        """Return the candidate totals of one number or blank; empty for a date, name or plan."""
+        """Return the totals that a number or blank may mean; none for a date, name or goal."""
         said = place.mention
         if said.amount is None or self.layout.is_plan(place.sentence):
             return NamedFigure()
         figures = self.figures_in(place.sentence).items()
-        return next((one for at, one in figures if said.start <= at < said.end), NamedFigure())
+        return next(
+            (figure for at, figure in figures if said.start <= at < said.end), NamedFigure()
+        )
 
     def why_open(self, start: int, end: int) -> str:
         """Return why the number or blank at these offsets of the draft is not filled in, or ""."""
@@ -167,13 +176,15 @@ class PaperReader:
         The whole paper is read, as when it is filled, since its title and headings bear on every
         number. Only generated paragraphs are left out, for speed.
         """
-        draft, typed = self.draft, {one.paragraph for one in self._wordings}
+        draft, typed = self.draft, {sentence.paragraph for sentence in self._wordings}
         signs = list(draft.text)
         for index, paragraph in enumerate(draft.paragraphs):
             if paragraph.kind == BODY and paragraph.text and typed.isdisjoint({index, index + 1}):
                 at, size = draft.starts[index], len(paragraph.text)
                 signs[at : at + size] = "。".rjust(size, "…")
-        chips = {one.start: one.chip.code for one in draft.chips if figure_of(one.chip.code)}
+        chips = {
+            placed.start: placed.chip.code for placed in draft.chips if figure_of(placed.chip.code)
+        }
         by_paragraph, chosen = defaultdict(list), chips | self._linked
         for at, figure in self.period.namer.figures_in("".join(signs), chosen).items():
             by_paragraph[draft.paragraph_at(at)].append((at, figure))
@@ -181,11 +192,17 @@ class PaperReader:
 
     @cached_property
     def _with_own_years(self) -> Callable[[str], str]:
-        """A function to shift 去年 and 今年 to the reported year; undated means written today."""
+        """A function that rewrites "last year" and "this year" (去年, 今年) for the reported year.
+
+        It changes a text only if the paper was written in the year after. An undated paper counts
+        as written today.
+        """
         text, year = self.draft.text, self.period.records.period.book_year
         if is_written_next_year(text):
             return with_years_shifted
-        lines = (one.text for one in self.draft.paragraphs if one.kind in _DATELINES)
+        lines = (
+            paragraph.text for paragraph in self.draft.paragraphs if paragraph.kind in _DATELINES
+        )
         if dates := [day for line in lines for day in parse(line).dates]:
             is_later = dates[-1].year == year + 1
         else:
@@ -227,11 +244,11 @@ class PaperReader:
     def _values_and_blanks(self, sentence: DraftSentence) -> list[tuple[ValueMention, bool]]:
         blanks = [*self._blanks(sentence)] if self.layout.states_facts(sentence) else []
         values = (
-            one
-            for one in self.read(sentence).mentions
-            if not any(blank.start < one.end and one.start < blank.end for blank in blanks)
+            mention
+            for mention in self.read(sentence).mentions
+            if not any(blank.start < mention.end and mention.start < blank.end for blank in blanks)
         )
-        both = [*((one, False) for one in values), *((one, True) for one in blanks)]
+        both = [*((value, False) for value in values), *((blank, True) for blank in blanks)]
         return sorted(both, key=lambda pair: pair[0].start)
 
     def _blanks(self, sentence: DraftSentence) -> Iterator[ValueMention]:
@@ -276,7 +293,7 @@ class PaperReader:
             yield 0, len(text) - len(text.lstrip("0123456789"))
 
     def _begins_with_a_value(self, row: DraftSentence) -> bool:
-        """Whether a row's first cell is data, not a serial number: it has a chip or a unit."""
+        """Whether a table row starts with data, not a serial number: a live value, or a unit."""
         has_chip = any(placed.start == row.start for placed in self.draft.chips)
         return has_chip or bool(_UNIT_IN_HEADING.search(self._heading(row, 0)))
 
@@ -304,7 +321,7 @@ class PaperReader:
 
 
 def read_paper(draft: Draft, facts: ReportFacts) -> PaperReader:
-    """Return a reader of the draft, reusing a recent one for the same text and facts."""
+    """Return a PaperReader, which finds the draft's values and blanks; recent ones are cached."""
     return _readers(facts).get(draft, lambda: PaperReader(draft, period_records(facts)))
 
 
@@ -353,9 +370,9 @@ def _without_values(text: str, mentions: list[tuple[ValueMention, bool]]) -> _Wo
 
 
 def is_comparable(mention: ValueMention, text: str) -> bool:
-    """Whether it is a number or a day that a record may hold.
+    """Whether the mention is a number or a day that a record may hold.
 
-    上半年 and 截至6月底 are not: they say of which time the other values are.
+    A period or a cut-off (上半年, 截至6月底) is not: it says of which time the other values are.
     """
     if mention.amount:
         return mention.amount.bound is not Bound.VAGUE

@@ -30,7 +30,7 @@ def _unless_told(value: CheckedValue, values: Sequence[CheckedValue]) -> Checked
     fact = value.counterpart
     if not (value.verdict is ValueVerdict.DIFFERS and value.linker is LinkAuthor.PROGRAM):
         return value
-    told = (one.counterpart for one in values if one.verdict is ValueVerdict.AGREES)
+    told = (other.counterpart for other in values if other.verdict is ValueVerdict.AGREES)
     if fact is None or fact.total is None or fact not in told:
         return value
     return CheckedValue(
@@ -48,17 +48,25 @@ def _against_session(
 ) -> CheckedValue:
     """Return a date as a question if the session that it convenes is recorded on another day."""
     mentions = statement.text.mentions
-    days = [one for one in mentions if one.family == "day"]
-    numbers = {one.start for one in mentions if one.family == "session"}
+    days = [mention for mention in mentions if mention.family == "day"]
+    numbers = {mention.start for mention in mentions if mention.family == "session"}
     is_open = value.verdict is ValueVerdict.NOT_COMPARED and value.linker is LinkAuthor.PROGRAM
-    if not is_open or [one.start for one in days] != [value.start] or len(numbers) != 1:
+    if not is_open or [day.start for day in days] != [value.start] or len(numbers) != 1:
         return value
-    named = (one for one in values if one.start in numbers and one.verdict is ValueVerdict.AGREES)
-    sessions = [f for one in named for f in one.facts if f.address and f.address[0] == "sessions"]
+    named = (
+        other for other in values if other.start in numbers and other.verdict is ValueVerdict.AGREES
+    )
+    sessions = [
+        f for session in named for f in session.facts if f.address and f.address[0] == "sessions"
+    ]
     if not sessions or statement.is_plan or not _CONVENES.search(statement.text.text):
         return value
-    recorded = [one for one in index.entry(sessions[0]).values if one.mention.family == "day"]
-    if not recorded or not all(contradicts(days[0], one) for one in recorded):
+    recorded = [
+        candidate
+        for candidate in index.entry(sessions[0]).values
+        if candidate.mention.family == "day"
+    ]
+    if not recorded or not all(contradicts(days[0], candidate) for candidate in recorded):
         return value
     asked = replace(value, counterpart=sessions[0], recorded=recorded[0].name, likely=())
     return replace(asked, message=question_message(days[0], recorded[0])).as_question()

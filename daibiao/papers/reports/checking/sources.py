@@ -1,4 +1,4 @@
-"""Find the facts that the clauses of a sentence tell, where no value has led to them."""
+"""Find by wording the records that support a sentence's clauses, where no value points to one."""
 
 from collections.abc import Sequence
 
@@ -17,7 +17,7 @@ _ITEM = lazy_re(r"[^，。；：！？,;:!?、\t]+")
 
 
 def find_sources(statement: SentenceClues, known: Sequence[Fact], index: FactIndex) -> list[Fact]:
-    """Return the `known` facts, plus the best match for each clause that they do not cover."""
+    """Return the `known` evidence, plus the best matching record for each clause it leaves out."""
     text, facts = statement.text, [*known]
     around = {**statement.context, **dict.fromkeys(text.terms, REST_OF_SENTENCE)}
     for item in _ITEM.finditer(text.words):

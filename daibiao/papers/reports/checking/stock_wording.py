@@ -1,4 +1,4 @@
-"""The words in which any report judges, links and thanks. They need no fact."""
+"""The boilerplate words of any report (praise, transitions, thanks), which need no evidence."""
 
 from functools import cache, lru_cache
 from pathlib import Path

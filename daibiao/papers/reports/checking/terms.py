@@ -1,4 +1,4 @@
-"""Turn a text into terms, and say how closely each stands to a value.
+"""Split a text into search terms, and weigh how close each stands to a number, date or name.
 
 A term is a pair of characters, a single character, the meaning of an office word (办结 for 办完),
 or another value. A value's label is the words that name it: 已完工 in 共4项，已完工3项.
@@ -160,13 +160,16 @@ class ReadText:
         return closeness
 
     def subjects_of_list(self, mention: ValueMention) -> list[tuple[int, int]]:
-        """Return the span of the subject of each value of 甲、乙分别为3件、5件; else nothing."""
+        """Return the span of what each value of a "respectively" list belongs to; else [].
+
+        In 甲、乙分别为3件、5件 these are the spans of 甲 and 乙.
+        """
         members = self.list_of(mention)
         end = self.text.rfind("分别", self.label_span(mention)[0], members[0].start)
         if end < 0 or len(members) == 1:
             return []
         for clause in reversed([*CLAUSE.finditer(self.text, 0, end)]):
-            subjects = [one.span() for one in _SUBJECT.finditer(self.text, *clause.span())]
+            subjects = [match.span() for match in _SUBJECT.finditer(self.text, *clause.span())]
             if len(subjects) == len(members):
                 return subjects
         return []

@@ -1,4 +1,4 @@
-"""Load the names and the figures' values that filling or checking one text needs."""
+"""Load the names and the statistics' values that filling or checking one text needs."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -38,9 +38,9 @@ def load_context(
     *,
     is_past: bool = False,
 ) -> ReportContext:
-    """Load the context of a `text` that is to be filled, and of the figures `codes`.
+    """Load the names and totals needed to fill `text`, and the values of the statistics `codes`.
 
-    `codes` may name filtered figures, sums and lists too. A county's are those of all its towns
+    `codes` may name filtered statistics, sums and lists too. A county's are those of all its towns
     together, and are not narrowed to a village or person in the text. `is_past` means that the text
     is an earlier year's.
     """
@@ -61,7 +61,7 @@ def load_context(
 def load_chip_context(
     draft: Draft, facts: ReportFacts, year: int, codes: Iterable[str] = ()
 ) -> ReportContext:
-    """Load the values that the draft's chips have in these facts, and the figures `codes`."""
+    """Load the current values of the draft's live values (chips), and of the statistics `codes`."""
     named = [*(placed.chip.code for placed in draft.chips), *codes]
     counted = load_context(facts, year, named)
     return replace(
@@ -74,7 +74,7 @@ def load_chip_context(
 def count_context(
     facts: ReportFacts, year: int, setting: TownSetting, codes: Iterable[str]
 ) -> ReportContext:
-    """Count the figures `codes`, and return them with the town's names."""
+    """Count the statistics `codes`, and return them with the town's names."""
     scope = facts.scope
     values = CountedValues(facts, [HOMES_FIGURE, *_countable_codes([*codes], scope, year)])
     homes = values.counts[HOMES_FIGURE].value
@@ -108,7 +108,7 @@ def _countable_codes(codes: Sequence[str], scope: ReportScope, year: int) -> Seq
 
 
 def _asked_in(text: str, town: TownSetting, bindings: Sequence[NumberBinding]) -> Iterator[str]:
-    """Yield the figure codes to count for a text: identified, suggested and filtered ones."""
+    """Yield the codes of the statistics to count for a text: identified, suggested and filtered."""
     yield from codes_to_count(bindings)
     if text and town.remembered:
         for phrase in phrases_of(text, parse(text).slots):
@@ -117,7 +117,7 @@ def _asked_in(text: str, town: TownSetting, bindings: Sequence[NumberBinding]) -
 
 
 def listed(figure: FigureResult) -> str:
-    """Return a list of names or days as the text of a chip."""
+    """Return a statistic that is a list of names or days as text; NONE_LISTED if it is empty."""
     return chip(figure.figure.code, format_value(figure.value)).text or NONE_LISTED
 
 

@@ -1,8 +1,9 @@
-"""Give a value its one verdict: it agrees with its counterpart, differs, or was not compared.
+"""Decide whether a value in a text agrees with the records, differs, or cannot be compared.
 
-A total is a counterpart where the reader of figures or a mark names it, and a record where a mark,
-its day or its title does. Like words alone may confirm a record's value, and never raise an alarm.
-A difference is an error only where the counterpart is certain, and otherwise a question.
+A value is compared with a total that its words or a citation name, or with a record that a
+citation, a day or a title names. Similar wording alone may confirm a record's value, and never
+raises an alarm. A difference is an error only where it is certain which recorded value is meant,
+and otherwise a question.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -75,7 +76,7 @@ _OF_THE_TOWN = frozenset({"", "镇", "乡", "人大", "镇人大", "乡人大"})
 
 @dataclass(frozen=True)
 class ComparedRecords:
-    """The records that a text's values are compared with. `fact` looks up a fact by key.
+    """The records that a text's values are compared with; `fact` finds a record or total by key.
 
     `subject` is the name of the deputy, group or deputies' home that the paper is about.
     """
@@ -95,9 +96,9 @@ def compare_value(
 
 
 def _best_of_each_fact(ranked: Sequence[RankedCounterpart]) -> list[RankedCounterpart]:
-    """Keep only the candidates that score about as high as the best value of the same fact.
+    """Keep only the candidates that score about as high as the best value of the same record.
 
-    The days of one record share its subject, so only the words beside them tell them apart.
+    The days of one record share its topic, so only the words beside them tell them apart.
     """
     best = {candidate.value.fact: candidate.score for candidate in reversed(ranked)}
     return [c for c in ranked if c.score >= best[c.value.fact] * EQUAL_FIT_OF_AMOUNTS]
@@ -178,16 +179,18 @@ class _Comparison:
             return own
         if event and own.is_error and not self._figure.is_certain:
             return own
-        if not all(contradicts(mention, one) for one in totals):
+        if not all(contradicts(mention, candidate) for candidate in totals):
             return self._not_compared(f"台账里是“{total.name}”")
         is_of_cited_record = any(f == own.counterpart and not f.total for f in statement.cited)
         if own.is_error and is_of_cited_record and not self._figure.is_certain:
             return own
         others = (self._records.index.entry(fact).values[0] for fact in self._figure.rivals)
-        if other_total := next((one for one in others if says_total(mention, one)), None):
+        if other_total := next(
+            (candidate for candidate in others if says_total(mention, candidate)), None
+        ):
             return self._not_compared(f"可能说的是“{other_total.name}”")
         rivals = statement.text.rivals_of(mention)
-        if not self._figure.is_certain and any(says_total(one, total) for one in rivals):
+        if not self._figure.is_certain and any(says_total(rival, total) for rival in rivals):
             return self._not_compared()
         has_other_mark = total.fact.key not in self._marked and self._stands_in_any(statement.cited)
         is_in_doubt = event is not None or has_other_mark or self._stands_in_cited_record()
@@ -240,7 +243,10 @@ class _Comparison:
         return recorded is not None and len(parts) > 1 and sum(parts) == recorded.value
 
     def _has_same_acts(self, value: RecordedValue) -> bool:
-        """Whether the record has every action named beside the value: 解决问题 is not 发现问题."""
+        """Whether the record has every action that the text names beside its value.
+
+        Solving problems (解决问题) is not finding them (发现问题).
+        """
         label = self._statement.text.label(self._mention)
         weights = self._records.index.entry(value.fact).weights
         # A news item tells of many acts, so only the value's own sentence counts there.
@@ -307,7 +313,7 @@ class _Comparison:
         """Whether the fact contains the text's value anywhere.
 
         A news item also matches by the bare words, since a January speech calls the reported year
-        去年.
+        "last year" (去年).
         """
         mention, bare = self._mention, self._mention.words.removeprefix("去年")
         values = (value.mention for value in self._records.index.entry(fact).values)
@@ -336,7 +342,7 @@ class _Comparison:
         """Whether text and record give different sizes or costs of one project in one village."""
         mention = self._mention
         places = self._statement.occasion_of(mention)
-        villages = [one.words for one in places if one.kind is ValueKind.VILLAGE]
+        villages = [place.words for place in places if place.kind is ValueKind.VILLAGE]
         is_there = len(villages) == 1 and villages[0] in value.fact.text
         is_size = mention.family in _SIZES and contradicts(mention, value)
         return is_there and is_size and self._explains_label(value)
@@ -346,7 +352,7 @@ class _Comparison:
         return self._result(ValueVerdict.DIFFERS, value, message).as_question()
 
     def _is_papers_own_time(self, mention: ValueMention) -> bool:
-        """Whether the time is the paper's year, period or cut-off day, or its plans' year."""
+        """Whether the time is the paper's year, period or cut-off day, or the year it plans for."""
         time, period = mention.time, self._records.period
         if time is None or time.days is None:
             return False
@@ -424,7 +430,10 @@ class _Comparison:
         return self._not_compared() if is_ambiguous and len(self._peers) == 1 else None
 
     def _tells_another_matter(self, value: RecordedValue) -> bool:
-        """Whether the fact lacks the words beside the value: 慰问老人66人次 is no reception."""
+        """Whether the text's value is about another matter: its record lacks the words beside it.
+
+        Visiting the elderly (慰问老人66人次) is no reception.
+        """
         text, (start, end) = self._statement.text, self._span_without_examples()
         words = content_words(text.words[start:end])
         foreign = self._foreign_words(words, value)
@@ -434,14 +443,14 @@ class _Comparison:
         return len(foreign) > 1 and len(foreign) >= len(words) * MAX_FOREIGN_TO_RECORD
 
     def _span_without_examples(self) -> tuple[int, int]:
-        """Return the span of the value's description, without the 甲、乙等 of 甲、乙等11条."""
+        """Return the span of the value's description without leading examples (甲、乙等11条)."""
         mention = self._mention
         start, end = self._statement.text.label_span(mention)
         has_examples = any(sign in self._text[start : mention.start] for sign in "、等")
         return mention.start if mention.amount and has_examples else start, end
 
     def _foreign_words(self, words: Sequence[str], value: RecordedValue) -> list[str]:
-        """Return the `words` that are not boilerplate and that the fact has in no form."""
+        """Return the `words` that are neither boilerplate nor, in any form, in `value`'s record."""
         known = self._records.index.entry(value.fact).weights
         return [
             word
@@ -508,7 +517,9 @@ class _Comparison:
         if value.fact.key in self._marked:
             return not (value.fact.total and self._stands_in_cited_record())
         is_alike = mention.family in {value.mention.family, ""} or are_kindred(mention, value)
-        is_taken = any(one.says(value.mention) for one in self._statement.text.rivals_of(mention))
+        is_taken = any(
+            rival.says(value.mention) for rival in self._statement.text.rivals_of(mention)
+        )
         is_of_period = mention.amount and WHOLE_PERIOD.search(self._text, 0, mention.start)
         is_other_step = self._is_of_another_step(value) or mention.kind is ValueKind.PERSON
         return (
@@ -534,7 +545,7 @@ class _Comparison:
         return any(self._mention.says(candidate.value.mention) for candidate in near)
 
     def _explains_label(self, value: RecordedValue, *, skips_examples: bool = False) -> bool:
-        """Whether the fact has most of the words beside the text's value."""
+        """Whether the record or total of `value` has most of the words beside the text's value."""
         text = self._statement.text
         span = self._span_without_examples() if skips_examples else text.label_span(self._mention)
         words = content_words(text.words[slice(*span)])
@@ -546,12 +557,14 @@ class _Comparison:
         if not (statement.is_by_person and mention.amount):
             return False
         cited = (self._records.index.entry(fact).values for fact in statement.cited)
-        alike = (one for values in cited for one in values if one.mention.family == mention.family)
+        alike = (
+            value for values in cited for value in values if value.mention.family == mention.family
+        )
         said = statement.text.mentions
-        return all(any(own.says(one.mention) for own in said) for one in alike)
+        return all(any(own.says(value.mention) for own in said) for value in alike)
 
     def _is_lacking_in_cited(self) -> bool:
-        """Whether the sentence cites facts, and neither they nor a likely other has the value."""
+        """Whether the sentence cites evidence, and neither it nor a likely record has the value."""
         mention, statement = self._mention, self._statement
         if not statement.cited or mention.kind is ValueKind.UNIT:
             return False
@@ -574,10 +587,15 @@ class _Comparison:
         return not self._stands_in_any(statement.cited)
 
     def _compare_with_whole(self, counterparts: Sequence[RecordedValue]) -> CheckedValue:
-        """全部答复 agrees if a fact says so, or the part that it names is as large as its whole."""
+        """Return the verdict on a claim about "all" of something, such as 全部答复.
+
+        It agrees if a record says so, or if the total that it names is as large as its whole.
+        """
         text, mention = self._statement.text, self._mention
         claim = {t for t in text.terms_in(mention.end, text.label_span(mention)[1]) if len(t) > 1}
-        value = next((one for one in counterparts if claim & one.label), None)
+        value = next(
+            (counterpart for counterpart in counterparts if claim & counterpart.label), None
+        )
         if value is None:
             return self._compare_words(counterparts if not claim else ())
         part = value.fact.total
@@ -608,7 +626,9 @@ class _Comparison:
 
     def _error(self, counterparts: Sequence[RecordedValue]) -> CheckedValue:
         value, year = counterparts[0], self._records.period.book_year
-        corrections = {correction(self._mention, one.mention, year) for one in counterparts}
+        corrections = {
+            correction(self._mention, counterpart.mention, year) for counterpart in counterparts
+        }
         # A news item may use the same words for another thing, so its value corrects nothing.
         # A comparison that went the other way needs other words.
         is_reversed = value.fact.total is not None and value.fact.total.value < 0
@@ -634,7 +654,10 @@ class _Comparison:
         )
 
     def _counts_other_things(self, value: RecordedValue) -> bool:
-        """2名代表向选民述职 has all the words of 向36名选民述职, but another noun behind it."""
+        """Whether the text's number counts another noun than the recorded number does.
+
+        2名代表向选民述职 has all the words of 向36名选民述职, but counts deputies and not voters.
+        """
         label = self._text[slice(*self._statement.text.label_span(self._mention))]
         behind = label.partition(self._mention.words)[2].rstrip("，。；、")
         recorded = value.name.partition(value.mention.words)[2][:MAX_NOUN_CHARS]

@@ -1,7 +1,7 @@
-"""Find what a person should look at in a sentence: words, states and events beyond its facts.
+"""Find the claims in a sentence that go beyond its evidence, for a person to look at.
 
-No program can tell that a sentence means what its facts mean, so only one thing here is an error:
-a matter that is called done, by its name, while its record is open.
+No program can tell that a sentence means what its evidence means, so only one thing here is an
+error: a matter that is called done, by its name, while its record is open.
 """
 
 from collections.abc import Iterator, Sequence
@@ -113,7 +113,7 @@ def _new_titles(text: str, cited: str) -> Iterator[tuple[int, int]]:
 
 
 def word_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
-    """Yield a problem for each clause or title that adds a claim to the facts' text `cited`."""
+    """Yield a problem for each clause or title that claims more than the evidence text `cited`."""
     effects = ((text.index(c), text.index(c) + len(c)) for c in added_effects(text, cited))
     spans = sorted({*new_clauses(text, cited), *effects, *_new_titles(text, cited)})
     for start, end in spans:
@@ -177,16 +177,20 @@ def _is_partly_done(clause: str, source: str) -> bool:
 def _was_only_proposed(clause: str, source: str) -> bool:
     """Return whether the clause tells as done what the source has only as a proposal or a plan."""
     for verb in _PAST_VERB.findall(clause):
-        leads = [one.partition(verb)[0] for one in CLAUSE.findall(source) if verb in one]
+        leads = [
+            source_clause.partition(verb)[0]
+            for source_clause in CLAUSE.findall(source)
+            if verb in source_clause
+        ]
         if leads and all(map(_PROPOSED.search, leads)) and f"{verb}了" not in source:
             return not _PROPOSED.search(clause)
     return False
 
 
 def source_problems(text: str, nearby: str, *, has_value: bool) -> Iterator[SentenceProblem]:
-    """Yield a "no source" problem for a sentence without facts that claims something new.
+    """Yield a "no source" problem for a sentence without evidence that claims something new.
 
-    Boilerplate, and a summary of the facts `nearby`, get none.
+    Boilerplate, and a summary of the evidence text `nearby`, get none.
     """
     is_stock_wording = all(
         len(unknown) < MIN_UNKNOWN_WORDS and share < MAX_SHARE_IN_STOCK
@@ -245,16 +249,16 @@ def is_named(fact: Fact, text: str) -> bool:
 
 
 def _tells_solved_matter(facts: Sequence[Fact]) -> bool:
-    """Whether one of the facts is a resolved matter, which a word like 完工 may refer to."""
+    """Whether one of the facts is a resolved matter, which "finished" (完工) may refer to."""
     return any(f.address and f.address[0] in WITH_A_STATE and not f.is_unsolved for f in facts)
 
 
 def negation_problems(text: str, cited: str) -> Iterator[SentenceProblem]:
-    """Yield a problem for words that the facts negate and the sentence affirms, or the reverse."""
-    for one, other, is_denied_here in ((cited, text, False), (text, cited, True)):
-        for negation in _NEGATION.finditer(one):
-            words = one[negation.end() : negation.end() + 2]
-            if not character_pairs(words) or _affirms(one, words):
+    """Yield a problem where `text` affirms what the evidence `cited` negates, or the reverse."""
+    for side, other, is_denied_here in ((cited, text, False), (text, cited, True)):
+        for negation in _NEGATION.finditer(side):
+            words = side[negation.end() : negation.end() + 2]
+            if not character_pairs(words) or _affirms(side, words):
                 continue
             if _affirms(other, words) and not _denies(other, words):
                 start = negation.start() if is_denied_here else text.index(words)

@@ -18,14 +18,14 @@ LOCK_TIMEOUT = timedelta(seconds=100)  # the page renews the lock every 40 s
 
 @dataclass(frozen=True)
 class LockHolder:
-    """The user who holds the lock, and when their page last renewed it."""
+    """The user who is editing a report, and when their page last refreshed the lock."""
 
     name: str
     seen: datetime
 
 
 def holder_of(report: Report, by: Author) -> LockHolder | None:
-    """Return the other user who holds the lock, or None."""
+    """Return the other user who holds the report's editing lock, or None."""
     is_others = report.held_user is not None and report.held_user != by.user
     if report.held_at is None or not is_others or timezone.now() - report.held_at > LOCK_TIMEOUT:
         return None
@@ -33,7 +33,10 @@ def holder_of(report: Report, by: Author) -> LockHolder | None:
 
 
 def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> LockHolder | None:
-    """Take the lock and return None, or return its holder. `is_taken` forces. Raises NotAllowed."""
+    """Take the report's editing lock and return None, or return the user who holds it.
+
+    With `is_taken` it is taken even from another user. Raises NotAllowed.
+    """
     report.must_be_written_by(by)
     now = timezone.now()
     free = Q(held_user=None) | Q(held_user=by.user) | Q(held_at__lt=now - LOCK_TIMEOUT)
@@ -46,5 +49,5 @@ def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> LockH
 
 
 def release_lock(*, report: Report, by: Author) -> None:
-    """Release the lock if this user holds it."""
+    """Release the report's editing lock if this user holds it."""
     Report.objects.filter(pk=report.pk, held_user=by.user).update(held_user=None, held_at=None)

@@ -1,4 +1,4 @@
-"""Write linked values into a draft's placeholders, and rewrite a number whose link changes."""
+"""Fill a draft's blanks with recorded values, and rewrite a number when its source changes."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -49,7 +49,7 @@ _PER = {times: word for word, times in MULTIPLES}
 
 @dataclass(frozen=True)
 class BlankFilling:
-    """An edit that puts `pieces` at `start:end`: the `linked` value, or else text or a blank."""
+    """An edit that writes `pieces` at `start:end`: a recorded value (`linked`), text or a blank."""
 
     start: int
     end: int
@@ -65,7 +65,7 @@ class BlankFilling:
 
 @dataclass(frozen=True)
 class FilledDocument:
-    """A `document` after filling, and the `fillings` at their old offsets."""
+    """A `document` with its blanks filled, and the edits made (`fillings`) at their old offsets."""
 
     document: Document
     fillings: list[BlankFilling]
@@ -81,10 +81,11 @@ class FilledDocument:
 def fill_from_links(
     document: Document, facts: ReportFacts, guessed: Collection[int] = (), certain: Links = NO_LINKS
 ) -> FilledDocument:
-    """Fill each blank or 【待核】 number that has a link. No word that somebody wrote changes.
+    """Fill each blank or unchecked (【待核】) number with the recorded value that it is linked to.
 
-    `guessed` are the offsets of chips that the program chose by itself, which a link replaces. The
-    program's own `certain` links fill the blanks that have no other.
+    No word that somebody wrote changes. `guessed` are the offsets of live numbers (chips) that the
+    program chose by itself, which a link replaces. The program's own `certain` links fill the
+    blanks that have no other.
     """
     reader, links = read_paper(document.draft, facts), {**certain, **document.links}
     places = [place for key, place in reader.places.items() if key in links]
@@ -95,7 +96,10 @@ def fill_from_links(
 def fill_as_chosen(
     document: Document, facts: ReportFacts, chosen: Links, typed: Sequence[BlankFilling] = ()
 ) -> FilledDocument:
-    """Store the links just `chosen` and fill only their values; write what the clerk `typed`."""
+    """Return the document with the `chosen` links added and filled in, and the `typed` edits made.
+
+    No other blank is filled, and nothing is saved.
+    """
     reader, linked = read_paper(document.draft, facts), with_links(document, chosen, facts)
     places = [reader.places[key] for key in chosen if key in linked.links]
     fillings = [*_fillings(reader, places, linked.links, ()), *typed]
@@ -108,7 +112,7 @@ def fill_as_chosen(
 def without_fillings(document: Document, facts: ReportFacts) -> Document:
     """Return the document with a blank for each value that was filled in.
 
-    A number that somebody wrote stays, and is no chip any longer.
+    A number that somebody wrote stays, as plain text that no longer updates.
     """
     before, links = document.draft, document.links
     own = own_notes(before, document.notes)
@@ -129,10 +133,10 @@ def _as_in_template(changes: Iterable[BlankFilling], document: Document) -> list
     """Return the changes, with each reopened blank as the template had it."""
     text, places = document.draft.text, document.places
     return [
-        replace(one, pieces=(blank_for(text, one.start, one.end, places),))
-        if one.pieces == (BLANK,)
-        else one
-        for one in changes
+        replace(change, pieces=(blank_for(text, change.start, change.end, places),))
+        if change.pieces == (BLANK,)
+        else change
+        for change in changes
     ]
 
 
@@ -164,13 +168,17 @@ def _filled(
     unchanged = [
         place
         for place in places
-        if not any(one.start in range(*place.span_in(before)) for one in fillings)
+        if not any(filling.start in range(*place.span_in(before)) for filling in fillings)
     ]
     unlinked = _unlinked_chips(before, [p for p in unchanged if p.sentence.identity in own], links)
     draft = with_column_sums(_changed(before, [*fillings, *unlinked]))
     if len([*sentences_of(draft)]) != len([*sentences_of(before)]):
         raise Refused("空里只能填数字、日期或名称，没有改动。整句的话请到正文里写。")
-    marked = {one.key: replace(links[one.key], has_filled=True) for one in fillings if one.linked}
+    marked = {
+        filling.key: replace(links[filling.key], has_filled=True)
+        for filling in fillings
+        if filling.linked
+    }
     filled = with_values(with_links(document, marked, facts), draft, facts)
     with_chips, notes = link_numbers(
         filled.draft, filled.notes, FactBook(facts), links=filled.links
@@ -181,7 +189,7 @@ def _filled(
 def _refillings(
     reader: PaperReader, document: Document, place: ValueSpan, link: Link
 ) -> list[BlankFilling]:
-    """Return the edit to a value that was filled in, now that the clerk has changed its link.
+    """Return the edit to a filled-in value now that the clerk has linked it to another source.
 
     It gets the new link's value, or becomes a blank again. A value that somebody wrote is not
     edited.
@@ -234,17 +242,17 @@ def _fillings(
 
 
 def _withdraws(link: Link, placed: PlacedChip, reader: PaperReader) -> bool:
-    """Whether the link says "no record" although the chip's total was in the model's request."""
+    """Whether a model answered "no record" for a live number although it was shown that total."""
     return not link.operands and reader.period.book.fact(placed.chip.code) is not None
 
 
 def _doubt(linked: LinkedValue, link: Link, place: ValueSpan, reader: PaperReader) -> str:
-    """Return why the clerk must confirm a model's link; "" if it may fill the blank at once."""
+    """Return why the clerk must confirm the value that a model chose; "" if it may be filled in."""
     if reader.layout.is_plan(place.sentence):
         return IN_A_PLAN
     if _is_quotient_for_a_count(link, place):
         return f"大模型对应的是“{linked.value.name}”，是相除得来的，不是一个件数，请选定"
-    figure, is_subjects = reader.figure_at(place), any("@of=" in one.key for one in linked.facts)
+    figure, is_subjects = reader.figure_at(place), any("@of=" in fact.key for fact in linked.facts)
     is_of_town = figure.is_likely and not any("@of=" in code for code in figure.codes[:1])
     has_owner = reader.period.book.facts.scope.subject is not None
     return OF_THE_TOWN if has_owner and is_subjects and is_of_town else ""
@@ -266,7 +274,7 @@ def _counts_persons_by_visits(said: ValueMention, linked: LinkedValue) -> bool:
 
 
 def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, ...]:
-    """Return the pieces that fill a blank: a chip for a total, so it updates; else plain text."""
+    """Return the content for a blank: a live number (chip) for a total, else plain text."""
     total, amount = linked.value.fact.total, place.mention.amount
     is_derived = linked.exact is not None or place.mention.is_exceeded
     if is_derived or total is None or not total.code or amount is None:
@@ -279,7 +287,10 @@ def _pieces(words: str, place: ValueSpan, linked: LinkedValue) -> tuple[Piece, .
 def _unlinked_chips(
     draft: Draft, places: Sequence[ValueSpan], links: Links
 ) -> Iterator[BlankFilling]:
-    """Yield edits that unlink chips of another figure than their link's, so no recount applies."""
+    """Yield edits that make a live number plain text where it is linked to another source.
+
+    A recount would otherwise overwrite it with the wrong statistic.
+    """
     for place in places:
         placed = _chip_in(draft, *place.span_in(draft))
         if placed and not _links_to(links[place.key], placed):

@@ -138,7 +138,10 @@ def with_added_subjects(
 
 
 def replanned(draft: Draft, form: str, facts: ReportFacts) -> Draft:
-    """Return the draft with the featured topics and plans now chosen, if it keeps its outline."""
+    """Return the draft with the featured topics and next year's tasks that are now chosen.
+
+    A draft that no longer follows its built-in outline is unchanged.
+    """
     is_ours = form in BY_SLUG and follows_outline(draft, BY_SLUG[form])
     return with_year_plan(draft, BY_SLUG[form], facts) if is_ours else draft
 
@@ -146,7 +149,7 @@ def replanned(draft: Draft, form: str, facts: ReportFacts) -> Draft:
 def _refreshed(
     old: Paragraph, recipe: ParagraphRecipe, facts: ReportFacts, *, may_grow: bool
 ) -> Paragraph:
-    """Return a paragraph regenerated; a suggestion that gains a sentence needs accepting again."""
+    """Return a paragraph regenerated; a proposed one that gains a sentence is unaccepted again."""
     new = with_forms_of(old, rewrite_paragraph(old, recipe, facts, may_grow=may_grow))
     new = without_emptied_items(old, new, facts)
     if new.recipe and {*new.recipe.written} - {*recipe.written}:
@@ -186,7 +189,7 @@ class _Editor:
         raise NothingToDo(otherwise)
 
     def _commented_cases(self) -> list[str]:
-        """Return the slots of the examples followed by a clerk's sentence, which needs them."""
+        """Return the keys of the example sentences that the clerk's next sentence depends on."""
         return [
             slot
             for (slot, _), (after, words) in pairwise(slotted_sentences(self.paragraph))
@@ -194,7 +197,11 @@ class _Editor:
         ]
 
     def another_case(self) -> Draft:
-        """Swap the named examples for others, or else all not marked or commented by the clerk."""
+        """Return the draft with other example records in the paragraph.
+
+        The examples that the command names are swapped, or else all that the clerk has neither
+        starred nor commented on.
+        """
         recipe, planned = self.recipe, plan_sentences(self.recipe, self.facts)
         protected = [s.slot for s in planned if s.case and self.facts.is_starred(s.case)]
         protected += self._commented_cases()

@@ -43,7 +43,7 @@ class UploadedPhoto:
 
 @transaction.atomic
 def add_photo(*, report: Report, version: int, photo: UploadedPhoto, by: Author) -> None:
-    """Store and place a photo.
+    """Attach a photo to the report, and insert it or replace an old one with it.
 
     Raises FileRejected for a non-image, Refused, NotAllowed or DraftConflict.
     """
@@ -80,7 +80,7 @@ def _width(picture: Picture) -> int:
 
 
 def _replace_picture(draft: Draft, old: str, new: DraftInset) -> Draft:
-    """Replace a picture, keeping its width and removing its last-year mark."""
+    """Return the draft with picture `old` replaced at the same width, less its last-year flag."""
     return Draft(
         tuple(
             replace(paragraph, pieces=merge_text(_replace_in_paragraph(paragraph, old, new)))

@@ -1,4 +1,4 @@
-"""Choose the facts of a sentence, and the link of a value."""
+"""Let the clerk choose the evidence that a sentence cites, and the record that a value means."""
 
 from dataclasses import replace
 from heapq import nlargest
@@ -53,7 +53,7 @@ def find_sentence(report: Report, identity: str) -> DraftSentence:
 
 
 def likely_facts(report: Report, words: str) -> list[Fact]:
-    """Return the facts of the paper that have most in common with the words."""
+    """Return the records and totals of the report's period that best match a search's `words`."""
     index = period_records(recent_facts(ReportScope.of_report(report))).records.index
     scores = index.search(dict.fromkeys(ReadText(words, index.reader.read(words)).terms, 1.0))
     return [entry.fact for entry in nlargest(MAX_OFFERED, scores, key=scores.__getitem__)]
@@ -62,9 +62,9 @@ def likely_facts(report: Report, words: str) -> list[Fact]:
 def set_fact(
     *, report: Report, version: int, by: Author, identity: str, key: str, is_cited: bool
 ) -> None:
-    """Add a fact to a sentence's cited sources, or remove it, without changing any word.
+    """Add the record or total `key` to a sentence's cited evidence, or remove it; no word changes.
 
-    Facts that no longer exist are dropped, and the rest count as seen in their current state.
+    Evidence that no longer exists is dropped, and the rest counts as seen in its current state.
     Raises Refused, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
@@ -92,7 +92,10 @@ def set_fact(
 
 
 def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, PaperReader]:
-    """Return the value or blank at this offset of a sentence. Raises NoSuchSentence."""
+    """Return the value or blank at offset `start` of a sentence, and the report's PaperReader.
+
+    Raises NoSuchSentence.
+    """
     reader = read_paper(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     for place in reader.places_in(find_sentence(report, identity)):
         if place.mention.start == start:
@@ -103,10 +106,10 @@ def find_place(report: Report, identity: str, start: int) -> tuple[ValueSpan, Pa
 def choose_link(
     *, report: Report, version: int, by: Author, value: tuple[str, int], link: Link
 ) -> None:
-    """Store the clerk's link for a `value`, given as (sentence identity, offset).
+    """Store which recorded value the clerk says a text's value means, and fill a blank from it.
 
-    A link whose author is the program removes the stored one. Raises Refused, NotAllowed,
-    DraftConflict.
+    `value` is (sentence identity, offset). A link whose author is the program removes the stored
+    one. Raises Refused, NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -121,7 +124,7 @@ def choose_link(
 
 
 def _with_pieces(draft: Draft, sentence: DraftSentence, facts: list[Fact], book: FactBook) -> Draft:
-    """Return the draft in which the sentence has no chips but those of these facts."""
+    """Return the draft with the sentence's live values as plain text, except those from `facts`."""
     paragraph = draft.paragraphs[sentence.paragraph]
     at = draft.starts[sentence.paragraph]
     rebuilt: list[Pieces] = []

@@ -1,4 +1,4 @@
-"""Record that a person has read something in a draft: a finding, a note, an edit or a case."""
+"""Record that a person has confirmed or dismissed a finding, a comment, an edit or an example."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -35,7 +35,9 @@ def find_settled(review: PaperReview, identities: Collection[str]) -> Settled:
     Errors cannot be confirmed this way.
     """
     ticked = (r for r in review.noted if r.identity in identities and r.finding.level != "error")
-    unsourced = {remark.identity for one, remark in review.unsettled if one.lacks_only_source}
+    unsourced = {
+        remark.identity for sentence, remark in review.unsettled if sentence.lacks_only_source
+    }
     remarks = []
     for identity, remark in {remark.identity: remark for remark in ticked}.items():
         is_own_word = identity in unsourced or remark.finding.code == NOT_COMPARED
@@ -44,7 +46,7 @@ def find_settled(review: PaperReview, identities: Collection[str]) -> Settled:
 
 
 def settle(report: Report, settled: Settled, by: Author) -> int:
-    """Store the confirmations, and return how many there are.
+    """Store that a person confirmed these sentences, comments and examples; return how many.
 
     The caller holds the transaction and has checked the permission.
     """

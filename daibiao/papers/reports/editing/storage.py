@@ -50,7 +50,7 @@ class DraftConflict(Refused):
 
 @dataclass(frozen=True, kw_only=True)
 class UndoableAction:
-    """An editor action: its description, and the chips that it changed.
+    """An editor action: its description (`words`), and the live values that it changed.
 
     One that `is_automatic` is nobody's edit, and cannot be undone.
     """
@@ -76,12 +76,13 @@ def write_draft(  # noqa: PLR0913 - the keywords say where the text comes from
 ) -> None:
     """Validate a draft and save it as the report's next version.
 
-    New chips are checked against the registers, unless the server made them (`is_verified`).
-    Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed later. They inherit
-    the facts of those that they replace, unless `own` gives all sentences' notes. With
-    `holds_numbers`, a new chip that differs from the records is exempt from recounts. `edited` is
-    the document that the text was made from, if not the stored one; its links and blanks are kept.
-    The new `links` are by offsets in `draft`. The write lock is taken only after the checks.
+    New live values (chips) are checked against the registers, unless the server made them
+    (`is_verified`). Sentences that a person wrote or changed (`is_by_hand`) have to be confirmed
+    later. They inherit the evidence of those that they replace, unless `own` gives all sentences'
+    notes. With `holds_numbers`, a new chip that differs from the records is exempt from recounts.
+    `edited` is the document that the text was made from, if not the stored one; its links and
+    blanks are kept. The new `links` are by offsets in `draft`. The write lock is taken only after
+    the checks.
 
     Raises NotAllowed, DraftConflict, NoDraft, UnknownMask, ValidationError, and writes nothing.
     """
@@ -165,9 +166,10 @@ def _held_places(report: Report, draft: Draft, stored: Draft) -> list[TemplatePl
 
 
 def _lock_and_reload(report: Report) -> bool:
-    """Lock the report, and return whether it got a note or a link, which changes no version.
+    """Lock the report's row and reload its document; return whether that had changed.
 
-    Raises DraftConflict if the text has another version by now.
+    A new note or link changes the document without a new version. Raises DraftConflict if the text
+    has another version by now.
     """
     unchanged = Report.objects.select_for_update().filter(pk=report.pk, version=report.version)
     stored = unchanged.values_list("document", flat=True).first()
@@ -190,9 +192,10 @@ def _with_notes(document: Document, own: Sequence[MarginNote]) -> Document:
 
 @transaction.atomic
 def annotate(report: Report, change: Callable[[Document], Document], by: Author, did: str) -> None:
-    """Save a change to a report's links, blanks, notes or scopes, without a new text version.
+    """Apply `change` to a report's annotations and save them, without a new text version.
 
-    Raises NotAllowed, DraftConflict.
+    These are its links to records, blanks, margin notes and paragraph filters. `did` goes into the
+    audit log. Raises NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     _lock_and_reload(report)
@@ -202,7 +205,7 @@ def annotate(report: Report, change: Callable[[Document], Document], by: Author,
 
 @transaction.atomic
 def add_notes(report: Report, notes: Iterable[MarginNote], by: Author) -> None:
-    """Store the notes that are new. Raises NotAllowed, DraftConflict."""
+    """Add to the report the margin notes that it lacks. Raises NotAllowed, DraftConflict."""
     _lock_and_reload(report)
     known = {note.identity for note in document_of(report).notes}
     new = {note.identity: note for note in notes if note.identity not in known}.values()
@@ -231,7 +234,10 @@ def store_fields(report: Report, by: Author, did: str, **values: Any) -> None:
 
 
 def store_links(report: Report, links: Sequence[ValueLink], by: Author, did: str) -> None:
-    """Add links; a model's never replaces the clerk's. Raises NotAllowed, DraftConflict."""
+    """Save links from the report's values to records; a model's never replaces the clerk's.
+
+    Raises NotAllowed, DraftConflict.
+    """
     annotate(report, lambda old: old.with_links(links), by, did)
 
 
@@ -271,14 +277,14 @@ def log_report_event(report: Report, verb: str, by: Author, change: dict[str, An
 
 
 def write_keeping_links(report: Report, version: int, after: Draft, by: Author, did: str) -> None:
-    """Save a small edit without losing the links of the other values in its sentence."""
+    """Save a small edit, keeping the other values of its sentence linked to their records."""
     document, facts = document_of(report), recent_facts(ReportScope.of_report(report))
     links = links_in(after, document, facts)
     write_draft(report, version, after, by, UndoableAction(words=did), links=links)
 
 
 def store_filled(report: Report, filled: Document, by: Author, action: UndoableAction) -> None:
-    """Store a filled text with its links. If no word has changed, the text keeps its version."""
+    """Save a document whose blanks were filled; the version stays if no word has changed."""
     links = changed_links(document_of(report), filled)
     if filled.draft == draft_of_report(report):
         store_links(report, links, by, action.words)
@@ -290,6 +296,9 @@ def store_filled(report: Report, filled: Document, by: Author, action: UndoableA
 
 
 def changed_links(before: Document, after: Document) -> list[ValueLink]:
-    """Return the links that give `before` those of `after`; one by the program removes a link."""
+    """Return the links to store so that the values of `before` are linked as in `after`.
+
+    A link whose author is the program stands for a removal.
+    """
     gone = (one for one in before.linked_values if one.key not in after.links)
     return [*(replace(one, link=Link(LinkAuthor.PROGRAM)) for one in gone), *after.linked_values]

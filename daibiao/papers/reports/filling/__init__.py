@@ -1,1 +1,1 @@
-"""Fill a template: its blanks, their links and offers, and what is left to do."""
+"""Fill the blanks and tables of a template or form from the records."""

@@ -1,4 +1,4 @@
-"""Link a blank, or a whole column or row of a table, to a figure or to a column of a record."""
+"""Fill a blank, or a table's column or row, from a chosen statistic or a record's column."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -44,7 +44,10 @@ class BlankLinker:
         self.template, self.columns, self.scope = template, columns, columns.scope
 
     def owner_of(self, blank: TemplateBlank) -> Owner | None:
-        """Return whom a blank is about: whom its row or column names, else the paper's subject."""
+        """Return the deputy, group, home or village that a blank is about; None if there is none.
+
+        That is the one that its row or column names, or else the one that the paper is about.
+        """
         cell = self.template.cells.get(blank)
         if cell is None:
             return self.scope.subject
@@ -58,15 +61,15 @@ class BlankLinker:
         return [(COLUMN + name, column.labels[0]) for name, column in columns.items()]
 
     def figure_choices(self, blanks: Sequence[TemplateBlank], offered: Iterable[str]) -> Choices:
-        """Return the figures that can be counted for these cells, the `offered` codes first."""
+        """Return (source, label) for each statistic that can fill these cells, `offered` first."""
         owner, cells = self.owner_of(blanks[0]), self.template.cells
-        if owner is None or any(cells[one].kind is not CellKind.NUMBER for one in blanks):
+        if owner is None or any(cells[blank].kind is not CellKind.NUMBER for blank in blanks):
             return []
         figures = figures_countable_for(owner, offered)
-        return [(FIGURE + one.code, f"{one.name}（{one.unit}）") for one in figures]
+        return [(FIGURE + figure.code, f"{figure.name}（{figure.unit}）") for figure in figures]
 
     def offered_columns(self, blank: TemplateBlank) -> Iterator[tuple[str, str, str]]:
-        """Yield (link, label, value) for each record column named right after the blank: XXX村."""
+        """Yield (source, label, value) for each record column named just after a blank: XXX村."""
         owner = self.owner_of(blank)
         for link, label in self.column_choices(owner):
             if isinstance(owner, Subject) and self._widened(blank, link) != blank:
@@ -74,13 +77,17 @@ class BlankLinker:
                 yield from [(link, label, value.text)] if value else ()
 
     def fillings(self, links: Mapping[str, str]) -> list[BlankFilling]:
-        """Return the edits that fill blanks from `links`, keyed by blank span. Raises LinkGone."""
+        """Return the edits that fill blanks from their chosen sources. Raises LinkGone.
+
+        `links` maps a blank's span to a statistic or a record's column.
+        """
         blanks = {blank.span: blank for blank in self.template.blanks}
         if not blanks.keys() >= links.keys():
             raise LinkGone
         linked = {self._widened(blanks[span], link): link for span, link in links.items()}
         return [
-            BlankFilling(one.start, one.end, tuple(pieces)) for one, pieces in self._linked(linked)
+            BlankFilling(blank.start, blank.end, tuple(pieces))
+            for blank, pieces in self._linked(linked)
         ]
 
     def _widened(self, blank: TemplateBlank, link: str) -> TemplateBlank:
@@ -90,7 +97,7 @@ class BlankLinker:
         if match is None:
             return blank
         lead = "第" * self.template.paper.text.endswith("第", 0, blank.start)  # 第X代表小组
-        words, mark = (lead + one + match[0] for one in (blank.words, blank.mark))
+        words, mark = (lead + text + match[0] for text in (blank.words, blank.mark))
         return replace(
             blank, start=blank.start - len(lead), end=match.end(), words=words, mark=mark
         )
@@ -98,7 +105,7 @@ class BlankLinker:
     def _linked(
         self, linked: Mapping[TemplateBlank, str]
     ) -> Iterator[tuple[TemplateBlank, Sequence[Piece]]]:
-        """Yield each linked blank with its new pieces; without a value, its original blank mark."""
+        """Yield each blank with the content from its source, or else its placeholder."""
         codes = {
             blank: code_for(self.owner_of(blank), link.removeprefix(FIGURE))
             for blank, link in linked.items()
@@ -131,20 +138,23 @@ class BlankLinker:
     def places(
         self, places: Iterable[TemplatePlace], links: Mapping[str, str]
     ) -> set[TemplatePlace]:
-        """Return the template spans updated with `links`; a figure's link is left to its chip."""
+        """Return the template's blank spans updated with the sources chosen in `links`.
+
+        A statistic is not noted there, since the live number (chip) in the text names it.
+        """
         kept = set(places)
-        for given in (one for one in self.template.blanks if one.span in links):
+        for given in (candidate for candidate in self.template.blanks if candidate.span in links):
             link = links[given.span]
             blank = self._widened(given, link)
-            own = {one for one in kept if one.start < blank.end and blank.start < one.end}
-            kept -= {one for one in own if one.link or one.is_left or blank != given}
+            own = {place for place in kept if place.start < blank.end and blank.start < place.end}
+            kept -= {place for place in own if place.link or place.is_left or blank != given}
             said = "" if link.startswith(FIGURE) else link
             kept.add(TemplatePlace(blank.start, blank.end, blank=blank.mark, link=said))
         return kept
 
 
 def counted_chip(code: str, per: str, context: ReportContext) -> Chip | None:
-    """Return a figure's value; None where it is unknown, or known only as a lower bound."""
+    """Return the statistic `code` as a live number (chip); None if unknown or a lower bound."""
     counted = context.values.get(code)
     if counted is None or counted.unfilled or is_doubtful_zero(counted, context.values):
         return None

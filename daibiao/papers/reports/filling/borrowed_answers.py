@@ -20,7 +20,7 @@ KEPT = "已看过，是本单位这段时间的事"
 
 
 def keep_words(*, report: Report, identities: Collection[str], by: Author) -> None:
-    """Dismiss these findings on copied words, and remove their sentences' "last year's" marks.
+    """Dismiss these findings on copied words, and unflag their sentences as last year's.
 
     Raises RowGone, NotAllowed, DraftConflict.
     """
@@ -45,7 +45,10 @@ def keep_words(*, report: Report, identities: Collection[str], by: Author) -> No
 
 @transaction.atomic
 def say_whose(*, report: Report, is_borrowed: bool, by: Author) -> None:
-    """Store on a report and its template whether another office wrote that. Raises NotAllowed."""
+    """Store on a report and its template whether another office wrote the template.
+
+    Raises NotAllowed.
+    """
     source = PaperSource.load(report.source)
     templates = Template.with_deleted.filter(township=report.township_id or 0)
     template = next(

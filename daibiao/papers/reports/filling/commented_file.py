@@ -29,7 +29,7 @@ def commented_file(report: Report) -> bytes:
 
 def _annotations(review: PaperReview) -> Iterator[Annotation]:
     """Yield Word comments on the to-dos and unchecked values; never the chairperson's."""
-    for item in (one for one in list_todos(review) if one.kind is not TodoKind.COMMENT):
+    for item in (todo for todo in list_todos(review) if todo.kind is not TodoKind.COMMENT):
         start, end = item.spans[0] if item.spans else (item.start, item.start + 1)
         level = {TodoKind.ERROR: "不符", TodoKind.BLANK: "待填"}.get(item.kind, "请看一看")
         yield Annotation(start, end, f"{level}：{item.message or '这里还空着'}。")

@@ -1,4 +1,4 @@
-"""The links that a county gives a form before it sends it to its towns."""
+"""Let a county choose what fills each column and cell of a form before sending it to its towns."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -39,7 +39,10 @@ MAX_LINKED_CELLS = 200
 
 @dataclass(frozen=True)
 class LinkedColumn:
-    """A list column with the county's chosen `link`; `settled` names what its heading implies."""
+    """A form's list column: `link` is the county's chosen source, `settled` the default's name.
+
+    The default is the source that the column's heading implies.
+    """
 
     key: str
     heading: str
@@ -50,7 +53,10 @@ class LinkedColumn:
 
 @dataclass(frozen=True)
 class LinkedCell:
-    """A number cell with the county's chosen figure `code`; `settled` names its headings' one."""
+    """A form's number cell: `code` is the county's chosen statistic, `settled` the default's name.
+
+    The default is the statistic that the cell's headings imply.
+    """
 
     key: int  # its offset in the template
     name: str
@@ -59,21 +65,24 @@ class LinkedCell:
 
 
 class CountyTemplate:
-    """A county's template, read as one of its towns would read it. No record is shown."""
+    """The columns and cells of a county's form, for the county to choose their sources.
+
+    The form is parsed as for one of the county's towns, but no record is shown.
+    """
 
     def __init__(self, template: Template, town: Township, year: int, by: Author) -> None:
         self.template, self._by = template, by
         self._scope = ReportScope(town, Period.year(year))
         self._stored = load_document(template.document)
         self._read = read_lists(Document(self._stored.draft.without_chips()), self._scope, by)
-        self._lists = [one.settings for one in self._read.found]
+        self._lists = [found.settings for found in self._read.found]
 
     def _reader(self, settings: ListSettings) -> HeadingReader:
         return heading_reader(listed_registers()[settings.register_slug], self._scope, self._by, "")
 
     @cached_property
     def columns(self) -> list[LinkedColumn]:
-        stored = {one.headings: one for one in load_lists(self.template.lists)}
+        stored = {saved.headings: saved for saved in load_lists(self.template.lists)}
         columns = []
         for number, settings in enumerate(self._lists):
             reader, known = self._reader(settings), stored.get(settings.headings)
@@ -90,7 +99,7 @@ class CountyTemplate:
     def cells(self) -> list[LinkedCell]:
         text = self._read.document.draft.text
         stored = {placed.start: placed.chip.code for placed in self._stored.draft.chips}
-        asked = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
+        asked = {slot.start: slot for table in form_cells(text) for slot in table if slot.is_blank}
         cells = []
         for _, place in cells_by_key(text):
             cell = asked.get(place.start)
@@ -103,7 +112,7 @@ class CountyTemplate:
 
     @transaction.atomic
     def store(self, columns: Mapping[str, str], cells: Mapping[int, str]) -> None:
-        """Store the county's links for columns and cells; an empty one lets the heading decide.
+        """Store the county's sources for columns and cells; an empty one lets the heading decide.
 
         Raises NotAllowed, ChoiceGone.
         """
@@ -112,7 +121,7 @@ class CountyTemplate:
         for number, settings in enumerate(self._lists):
             given = {at: columns.get(f"{number}-{at}", "") for at in range(len(settings.links))}
             if not all(
-                is_possible_link(one, self._reader(settings)) for one in given.values() if one
+                is_possible_link(link, self._reader(settings)) for link in given.values() if link
             ):
                 raise ChoiceGone
             chosen = tuple(at for at, link in given.items() if link)
@@ -124,7 +133,7 @@ class CountyTemplate:
             raise ChoiceGone
         plain = Document(self._stored.draft.without_chips())
         places = cells_by_key(plain.draft.text)
-        links = {key: Chip(code, "") for key, one in places if (code := cells.get(one.start))}
+        links = {key: Chip(code, "") for key, place in places if (code := cells.get(place.start))}
         self.template.document = dump_document(with_linked_cells(plain, links))
         # A town knows the form by its file, in which a county's own telephone is not masked.
         self.template.form_key = form_key(document_to_fill(self.template).draft.text)

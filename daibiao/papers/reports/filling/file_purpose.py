@@ -1,4 +1,4 @@
-"""Tell from its text what an uploaded paper needs: to be filled, renewed or checked."""
+"""Tell from its text whether an uploaded paper is to be filled in, updated or only checked."""
 
 from enum import Enum, auto
 
@@ -18,9 +18,9 @@ class FilePurpose(Enum):
 
 
 def purpose_of(text: str, year: int, town: str) -> FilePurpose:
-    """Return what to do with a text for a paper of this year and this town.
+    """Return whether to fill in, update or only check a text, for a paper of this year and town.
 
-    One that names neither an earlier year nor another town, and has no blank, is only checked,
+    A text that names neither an earlier year nor another town, and has no blank, is only checked,
     since that changes none of its words.
     """
     document = parse(text)

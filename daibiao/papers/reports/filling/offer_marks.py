@@ -1,4 +1,4 @@
-"""Write the highlighted offers of an unfinished paper into its file."""
+"""Write the likeliest suggested value into each open blank, to export an unfinished paper."""
 
 from collections.abc import Iterable
 
@@ -14,7 +14,7 @@ def with_offers(
 ) -> tuple[Draft, Spans]:
     """Return the draft with each blank's likely value written as 【12？】, and those spans.
 
-    Such a mark is a blank again when the file comes back; a plain number is not.
+    A number in such brackets is a blank again when the file comes back; a plain number is not.
     """
     spans, shift = [], 0
     for row in sorted(rows, key=lambda row: row.start):

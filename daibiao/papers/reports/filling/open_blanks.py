@@ -1,4 +1,4 @@
-"""Mark the blanks that filling left open, so that each is known as a blank once it is filled."""
+"""Record where a new paper has unfilled blanks, so that they are still known once filled in."""
 
 from collections.abc import Iterator, Sequence
 
@@ -14,13 +14,13 @@ _DATE_PART = lazy_re(r"[^\w]*_*[Xx×]*\s*[年月日]")
 
 
 def with_open_blanks(document: Document) -> Document:
-    """Return a new paper with a field on each open blank.
+    """Return the document with the span of each unfilled blank recorded.
 
-    Last year's number marked 【待核】 does not count as a blank.
+    Last year's number that is flagged as unchecked (【待核】) does not count as a blank.
     """
     text = document.draft.text
-    blanks = [one for one in open_places(document.draft) if not MARKS.match(text, one.end)]
-    places = [TemplatePlace(one.start, one.end, blank=one.text) for one in blanks]
+    blanks = [blank for blank in open_places(document.draft) if not MARKS.match(text, blank.end)]
+    places = [TemplatePlace(blank.start, blank.end, blank=blank.text) for blank in blanks]
     places += (TemplatePlace(o.start, o.end, is_left=True) for o in _left_to_others(text, blanks))
     return document.with_places([*document.places, *places])
 

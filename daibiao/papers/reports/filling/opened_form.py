@@ -1,4 +1,4 @@
-"""A template as a form: its lists, and the links that it had when it was last filled."""
+"""Prepare a form for filling: find its lists, and reuse the sources chosen for it last time."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -42,10 +42,10 @@ from daibiao.papers.reports.reader.tables.time_headings import period_of_form, s
 
 @dataclass(frozen=True)
 class OpenedForm:
-    """A template ready to fill: its `lists`, and its `document` without their rows.
+    """A template ready to fill: its tables of records (`lists`), and its `document` without them.
 
-    A cell whose figure is remembered is a chip. `key` is the same for each issue of a form,
-    whatever its period; "" for a text that is no form.
+    A cell whose statistic is remembered holds a live number (chip). `key` is the same for each
+    issue of a form, whatever its period; "" for a text that is no form.
     """
 
     document: Document
@@ -57,7 +57,10 @@ class OpenedForm:
         return self.document.draft.text
 
     def with_lists(self, draft: Draft, scope: ReportScope) -> tuple[Draft, list[WrittenList]]:
-        """Return the draft of its `text` with the rows of the lists. Raises TooManyRows."""
+        """Return the filled `draft` with the lists' rows written in, and those lists.
+
+        Raises TooManyRows.
+        """
         settings = [one.settings for one in self.lists]
         return write_lists(with_own_rows(draft, self.lists), settings, scope)
 
@@ -67,9 +70,9 @@ class OpenedForm:
 
 
 def open_form(document: Document, scope: ReportScope, by: Author) -> OpenedForm:
-    """Parse a template's lists and cells, reusing the links last chosen for the same form.
+    """Parse a template's lists and cells, reusing the sources last chosen for the same form.
 
-    The town's last paper on the form takes precedence over its county's links.
+    The town's last paper on the form takes precedence over its county's choices.
     """
     key, town = form_key(document.draft.text), scope.town
     if not (key and town):
@@ -79,8 +82,10 @@ def open_form(document: Document, scope: ReportScope, by: Author) -> OpenedForm:
     earlier = Report.objects.filter(township=town, form_key=key).order_by("-edited_at").first()
     sent = Template.objects.filter(county=town.county_id or 0, form_key=key).first()
     for known in (load_lists(source.lists) for source in (sent, earlier) if source):
-        form = form.with_settings(_as_known(one.settings, known, scope, by) for one in form.lists)
-    form = form.with_settings(_offered_if_empty(one.settings, scope) for one in form.lists)
+        form = form.with_settings(
+            _as_known(found.settings, known, scope, by) for found in form.lists
+        )
+    form = form.with_settings(_offered_if_empty(found.settings, scope) for found in form.lists)
     links = _links_of(sent, None, scope) if sent else {}
     links |= _links_in(earlier, scope) if earlier else {}
     chosen = dict(_chosen_cells(links, form.text, scope))
@@ -88,7 +93,7 @@ def open_form(document: Document, scope: ReportScope, by: Author) -> OpenedForm:
 
 
 def with_period_in_title(form: Document, span: ReportSpan) -> Document:
-    """Return a form whose title names this span, if it named another part of a year."""
+    """Return the form with `span` as the period in its title, if that named a part of a year."""
     named = period_of_form(form.draft.text)
     start = form.draft.text.find(named.words) if named.ends else -1
     if start < 0:
@@ -108,8 +113,8 @@ def _as_known(
     own: ListSettings, known: Sequence[ListSettings], scope: ReportScope, by: Author
 ) -> ListSettings:
     """Return a list's settings with earlier choices applied, except columns hidden from `by`."""
-    same = (one for one in known if one.headings == own.headings)
-    earlier = next((one for one in same if one.name_column == own.name_column), None)
+    same = (settings for settings in known if settings.headings == own.headings)
+    earlier = next((settings for settings in same if settings.name_column == own.name_column), None)
     if earlier is None:
         return own
     columns = columns_for(listed_registers()[earlier.register_slug], by, scope.key_origin)
@@ -131,7 +136,10 @@ def _as_known(
 
 
 def _links_in(earlier: Report, scope: ReportScope) -> dict[CellKey, Chip]:
-    """Return each linked cell's figure in an earlier paper; {} if its scope is not comparable."""
+    """Return the statistic of each cell in an earlier paper on the form, for reuse in `scope`.
+
+    {} if the two papers differ in their period's length or in the kind of record they are about.
+    """
     before = ReportScope.of_report(earlier)
     is_alike = period_of(earlier).is_about_as_long_as(scope.period)
     if not is_alike or before.register_slug != scope.register_slug:
@@ -142,12 +150,15 @@ def _links_in(earlier: Report, scope: ReportScope) -> dict[CellKey, Chip]:
 def _links_of(
     source: Report | Template, subject: Subject | None, scope: ReportScope
 ) -> dict[CellKey, Chip]:
-    """Return the figures of the cells outside its lists, moved from `subject` to the scope's."""
+    """Return the statistic of each cell outside the lists of `source`, retargeted to `scope`.
+
+    Those counted for the deputy, group or home `subject` are counted for the scope's instead.
+    """
     draft = without_lists(load_document(source.document).draft, load_lists(source.lists))
     return {
-        key: replace(one, code=_moved(one.code, subject, scope.subject))
-        for key, one in linked_cells(draft).items()
-        if figure_of(one.code)
+        key: replace(chip, code=_moved(chip.code, subject, scope.subject))
+        for key, chip in linked_cells(draft).items()
+        if figure_of(chip.code)
     }
 
 
@@ -158,8 +169,8 @@ def _moved(code: str, before: Subject | None, subject: Subject | None) -> str:
 def _chosen_cells(
     links: Mapping[CellKey, Chip], text: str, scope: ReportScope
 ) -> Iterator[tuple[CellKey, Chip]]:
-    """Yield the figure of each linked blank cell, limited to the time that its headings name."""
-    blanks = {one.start: one for table in form_cells(text) for one in table if one.is_blank}
+    """Yield the remembered statistic of each blank cell, limited to the time its headings name."""
+    blanks = {slot.start: slot for table in form_cells(text) for slot in table if slot.is_blank}
     for key, cell in cells_by_key(text):
         if key not in links or cell.start not in blanks:
             continue

@@ -1,4 +1,4 @@
-"""Make a paper for each deputy, group or home from a template and the links of its blanks."""
+"""Generate a copy of a filled template for each deputy, group or deputies' home."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
@@ -72,7 +72,7 @@ class PaperForOne:
 
     @property
     def file_name(self) -> str:
-        """The subject's label as a safe file name, without an extension."""
+        """The name of the deputy, group or home as a safe file name, without an extension."""
         return safe_file_name(self.subject.label)
 
     def open_words(self, hide: Callable[[str], str] = str) -> list[str]:
@@ -83,9 +83,9 @@ class PaperForOne:
         labels = {cell.start: hide(cell.name) for cell in cells}
         alignment = Alignment(self.draft.text, self.template.text) if labels and text else None
         return [
-            (alignment and labels.get(alignment.span(one.start, one.end)[0]))
-            or _CLAUSE_END.split(text[: one.start])[-1][-CHARS_BEFORE:] + one.text
-            for one in self.open
+            (alignment and labels.get(alignment.span(blank.start, blank.end)[0]))
+            or _CLAUSE_END.split(text[: blank.start])[-1][-CHARS_BEFORE:] + blank.text
+            for blank in self.open
         ]
 
 
@@ -99,7 +99,7 @@ def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[Paper
     else:
         is_gone = Q(closed_on__lt=period.first) | Q(closed_on=None, state=HomeState.CLOSED)
         rows = [*Home.objects.filter(township=town).exclude(is_gone).values_list("pk", flat=True)]
-    known = {one.row: one for one in subjects_of(town) if one.kind is kind}
+    known = {subject.row: subject for subject in subjects_of(town) if subject.kind is kind}
     if subjects := [known[row] for row in rows if row in known]:
         return subjects
     raise Refused(f"{town.name}这段时间还没有登记{kind.label}，没有可填的。")
@@ -108,8 +108,8 @@ def subjects_in(town: Township, period: Period, kind: SubjectKind) -> list[Paper
 def set_for_each(*, report: Report, kind: SubjectKind | None, by: Author) -> None:
     """Make a report produce one copy for each deputy, group or home; None turns that off.
 
-    A report about another kind of subject is refilled for the first of these. Raises Refused,
-    NotAllowed.
+    A report that is not about one of that `kind` yet is refilled for the first of them. Raises
+    Refused, NotAllowed.
     """
     scope = ReportScope.of_report(report)
     if kind and (report.form or scope.town is None):
@@ -129,20 +129,22 @@ def papers_of(report: Report, by: Author) -> list[PaperForOne]:
 
 
 def changed_copies(report: Report, by: Author) -> list[str]:
-    """Return the names of the subjects whose copies would now differ from the signed ones."""
+    """Return the names of the deputies, groups or homes whose signed copies are now outdated."""
     edition = report.editions.filter(version=report.version).first() if report.is_for_each else None
     if edition is None or not edition.copies:
         return []
     signed = {from_stored(paragraphs).text for _, paragraphs in edition.copies}
     with suppress(Refused):
-        return [one.subject.label for one in papers_of(report, by) if one.draft.text not in signed]
+        return [
+            copy.subject.label for copy in papers_of(report, by) if copy.draft.text not in signed
+        ]
     return []
 
 
 def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
-    """Start a new version if any signed per-subject copy is outdated; return how many are.
+    """Start a new version if the signed copy of any deputy, group or home is outdated.
 
-    Raises NotAllowed, DraftConflict.
+    Return how many are. Raises NotAllowed, DraftConflict.
     """
     if count := len(changed_copies(report, by)):
         write_draft(report, version, draft_of_report(report), by, None, is_verified=True)
@@ -152,7 +154,10 @@ def reopen_changed_copies(*, report: Report, version: int, by: Author) -> int:
 def with_own_lists(
     paper: PaperForOne, lists: Sequence[ListSettings], first: ReportScope
 ) -> PaperForOne:
-    """Return the paper with its own subject's records in its lists. Raises TooManyRows."""
+    """Return the copy with its lists showing the records of its own deputy, group or home.
+
+    Raises TooManyRows.
+    """
     if not lists:
         return paper
     draft, _ = write_lists(paper.draft, lists, replace(first, row=paper.subject.row))
@@ -160,9 +165,9 @@ def with_own_lists(
 
 
 class SettledPaper:
-    """A paper filled for one deputy, group or home, from which the others' are generated.
+    """A paper filled for one deputy, group or home, from which the others' copies are generated.
 
-    Each is the same template, filled from the same links. A blank without a link stays open.
+    Each copy is the same template, filled from the same sources. A blank without one stays open.
     """
 
     def __init__(
@@ -186,17 +191,19 @@ class SettledPaper:
         subjects = subjects_in(self.town, self.scope.period, self.subject.kind)
         for start in range(0, len(subjects), SUBJECTS_AT_ONCE):
             batch = subjects[start : start + SUBJECTS_AT_ONCE]
-            codes = (self._moved(code, one) for one in batch for code in self._codes)
+            codes = (self._moved(code, subject) for subject in batch for code in self._codes)
             context = load_context(self.facts, self.scope.year, [*filter(None, codes)])
             kind, keys = record_kind_of(self.subject.kind), map(self._subject, batch)
-            self.facts.load_cited([Citation(kind, NAME, one.offset) for one in keys])
-            yield from (self._paper_for(one, context) for one in batch)
+            self.facts.load_cited([Citation(kind, NAME, subject.offset) for subject in keys])
+            yield from (self._paper_for(subject, context) for subject in batch)
 
     def _paper_for(self, one: PaperSubject, context: ReportContext) -> PaperForOne:
         changes = [Edit(start, end, (one.name,)) for start, end in self._names]
         fillings = ((blank, self._filling(blank, one, context)) for blank in self.template.blanks)
         written = [Edit(*blank.in_template, pieces) for blank, pieces in fillings if pieces]
-        left = (TemplatePlace(*one.in_template) for one in self.template.blanks if one.is_left)
+        left = (
+            TemplatePlace(*blank.in_template) for blank in self.template.blanks if blank.is_left
+        )
         template = Document(self.template.draft, tuple(left))
         filled = apply_edits(template, _first_at_each_place([*changes, *written]))
         draft = with_column_sums(filled.draft)
@@ -207,7 +214,7 @@ class SettledPaper:
     def _filling(
         self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Return the pieces that fill a blank for this subject; () leaves it blank."""
+        """Return what fills a blank in the copy for deputy, group or home `one`; () for nothing."""
         code = blank.chip.code if blank.chip else ""
         if one.row == self.scope.row or blank.link == FOR_ALL or self._is_in_date_line(blank):
             return blank.pieces
@@ -224,7 +231,7 @@ class SettledPaper:
         return self._counted(blank, one, context)
 
     def _is_in_date_line(self, blank: TemplateBlank) -> bool:
-        """Whether an unlinked blank is in the paper's date line, which all copies share."""
+        """Whether a blank without a source is in the paper's date line, which all copies share."""
         paragraph = self.draft.paragraphs[self.draft.paragraph_at(blank.start)]
         return not (blank.link or blank.chip) and bool(_DATE_LINE.fullmatch(paragraph.text.strip()))
 
@@ -232,7 +239,7 @@ class SettledPaper:
         return Subject(one.kind, one.row - self.scope.key_origin)
 
     def _moved(self, code: str, one: PaperSubject) -> str:
-        """Return a figure code retargeted to subject `one`; a town-wide code is unchanged."""
+        """Return a statistic's code as counted for `one`; a town-wide code is unchanged."""
         return of_subject(code, self._subject(one)) if subject_of(code) == self.subject else code
 
     @cached_property
@@ -243,7 +250,7 @@ class SettledPaper:
 
     @cached_property
     def _bindings(self) -> dict[int, NumberBinding]:
-        """The figures that the program is sure of in the template's blanks, by their offsets."""
+        """The statistic that each blank of the template certainly means, by the blank's offset."""
         text = self.template.draft.text
         context = load_context(self.facts, self.scope.year, text=text)
         bindings = bindings_of(text, context)
@@ -251,7 +258,10 @@ class SettledPaper:
 
     @cached_property
     def _names(self) -> list[tuple[int, int]]:
-        """The spans of blanks for the subject's name, unless the clerk linked or skipped them."""
+        """The spans of blanks for the deputy's, group's or home's name.
+
+        Those that the clerk gave a source or left empty are not among them.
+        """
         said = [one.in_template for one in self.template.blanks if one.link or one.is_left]
         names = find_subject_blanks(self.template.draft.text, self.subject.kind)
         return [(at, to) for at, to in names if not any(a < to and at < b for a, b in said)]
@@ -263,10 +273,12 @@ class SettledPaper:
 
     @cached_property
     def _linked(self) -> dict[TemplateBlank, ValueSpan]:
-        """The blanks that have a link by the clerk or a model, each with its value span."""
+        """The blanks whose source the clerk or a model chose, each with its value span."""
         places = read_paper(self.draft, self.facts).places if self.links else {}
         spans = [
-            (*one.span_in(self.draft), one) for key, one in places.items() if key in self.links
+            (*place.span_in(self.draft), place)
+            for key, place in places.items()
+            if key in self.links
         ]
         return {
             blank: place
@@ -288,7 +300,7 @@ class SettledPaper:
     def _recounted(
         self, blank: TemplateBlank, own: Chip, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Return a chip's pieces for subject `one`; () if unknown or only a lower bound."""
+        """Return the live value `own` recounted for `one`; () if unknown or only a lower bound."""
         if own.cites_record and not cited_column(own.code):
             return ()
         if subject_of(own.code) != self.subject:
@@ -298,7 +310,7 @@ class SettledPaper:
     def _counted(
         self, blank: TemplateBlank, one: PaperSubject, context: ReportContext
     ) -> Sequence[Piece]:
-        """Return the pieces for an unlinked blank, from the figure that its words name; or ()."""
+        """Return the total for `one` of the statistic that a blank's words name; () if none."""
         binding = self._bindings.get(blank.in_template[0])
         if binding is None:
             return ()
@@ -312,7 +324,7 @@ class SettledPaper:
     def _linked_value(
         self, blank: TemplateBlank, place: ValueSpan, one: PaperSubject
     ) -> Sequence[Piece]:
-        """Return a blank's linked calculation or date for this subject as plain text; or ()."""
+        """Return a blank's linked calculation or date, worked out for `one`, as text; or ()."""
         scope, records = self.scope, read_paper(self.draft, self.facts).period.records
         link = links_for(self.links, scope, scope_of(self.town, scope.period, one)).get(place.key)
         linked = resolve(link, place.mention, records) if link and link.has_filled else None

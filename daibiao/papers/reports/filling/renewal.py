@@ -1,4 +1,4 @@
-"""Renew a past report with this year's registers. Every interface goes through here."""
+"""Update a past report or a template with this year's numbers. Every interface calls this."""
 
 from daibiao.core.places.models import County, Township
 from daibiao.papers.reports.checking.text_context import load_context
@@ -32,7 +32,7 @@ def renew_for(
 ) -> tuple[RenewedText, ReportContext]:
     """Update an uploaded document from the records; return the result and the counted values.
 
-    Sentences found in the town's signed editions keep their figures.
+    Sentences found in the town's signed editions keep the statistics that they had there.
     """
     scope = facts.scope
     signed = [] if scope.subject else signed_texts(scope.place, year)
@@ -50,9 +50,9 @@ def template_job(
     """Return the options for filling a template: whether its written numbers are replaced too.
 
     They are for an earlier year's text, or if `is_asked`. For a plain text without any blank, which
-    can only be meant for renewal, the look of the text decides.
+    can only be meant to be updated, the look of the text decides.
     """
-    has_blanks = find_name_blanks(text) or any(one.is_placeholder for one in parse(text).slots)
+    has_blanks = find_name_blanks(text) or any(slot.is_placeholder for slot in parse(text).slots)
     if is_asked or is_of_earlier_year(text, year):
         return RenewalOptions(renews=True, is_own_file=is_own_file)
     return RenewalOptions(

@@ -1,4 +1,4 @@
-"""Count a stored paper for another subject or period, and fill it again."""
+"""Refill a stored paper for another deputy, group, home, session or period."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -64,20 +64,20 @@ _NAME_BLANKS = {"deputies": "XXX", "groups": "XX代表小组", "homes": "XX代�
 
 
 def may_rescope(report: Report) -> bool:
-    """Whether a report may change its subject or period.
+    """Whether a report may be refilled for another deputy, group, home, session or period.
 
-    Not a county's or one event's, a signed one, or one generated and so worded for its scope.
+    Not a county's or one event's, a signed one, or a generated one, whose wording would not fit.
     """
     scope = ReportScope.of_report(report)
     return bool(scope.town) and not (report.form or scope.is_of_event or report.editions.exists())
 
 
 def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Author) -> None:
-    """Change a report's subject and period, refill its values, and save it.
+    """Change whom and which period a report is about, refill its values, and save it.
 
     What somebody wrote stays. A filled value is filled anew or becomes a blank again. What was
-    typed into a blank for the former scope is marked 【待核】. Raises Refused, NotAllowed,
-    DraftConflict.
+    typed into a blank for the former scope is flagged as unchecked (【待核】). Raises Refused,
+    NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
     if report.version != version:
@@ -108,7 +108,7 @@ def rescope_report(*, report: Report, version: int, scope: ReportScope, by: Auth
 
 
 def _refilled(report: Report, scope: ReportScope, by: Author) -> Document:
-    """Return the report's document as it is for another scope."""
+    """Return the report's document with its values filled anew for another ReportScope."""
     before, facts = ReportScope.of_report(report), ReportFacts(scope)
     document = without_fillings(document_of(report), recent_facts(before))
     typed = _typed_for_one(document) if before != scope else {}
@@ -126,10 +126,10 @@ def _refilled(report: Report, scope: ReportScope, by: Author) -> Document:
 
 
 def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: Author) -> None:
-    """Limit one paragraph's figures to a subject and months, and save the report.
+    """Limit one paragraph's statistics to the owner and months in `scope`, and save the report.
 
-    Each linked number is refilled or compared for that scope. If its figure cannot be limited so,
-    it becomes a blank again or, if somebody wrote it, is no longer compared. Raises Refused,
+    Each linked number is refilled or compared for that scope. If its statistic cannot be limited
+    so, it becomes a blank again or, if somebody wrote it, is no longer compared. Raises Refused,
     NotAllowed, DraftConflict.
     """
     report.must_be_written_by(by)
@@ -138,11 +138,11 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
         reader = read_paper(draft_of_report(report), recent_facts(paper))
         earlier, scopes = document_of(report).links, scopes_of(document_of(report))
         ranker = CountRanker(reader, earlier, scopes)
-        places = [one for one in reader.places.values() if one.sentence.paragraph == index]
+        places = [span for span in reader.places.values() if span.sentence.paragraph == index]
         if not places:
             raise RowGone
         chosen = {}
-        for place in (one for one in places if not one.is_blank):
+        for place in (span for span in places if not span.is_blank):
             if link := ranker.whole_link_at(place):
                 narrowed = scope.narrow_link(link, paper.period)
                 if narrowed and resolve(narrowed, place.mention, reader.period.records):
@@ -154,8 +154,8 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
         after = read_paper(filled.draft, reader.period.book.facts).places
         emptied = {key for key in chosen if key in after and after[key].is_blank}
         links = [
-            replace(one, link=Link(LinkAuthor.PROGRAM)) if one.key in emptied else one
-            for one in changed_links(document_of(report), filled)
+            replace(value, link=Link(LinkAuthor.PROGRAM)) if value.key in emptied else value
+            for value in changed_links(document_of(report), filled)
         ]
     words, stored = "改了一段的统计范围", {index: scope.stored}
     with transaction.atomic():
@@ -168,7 +168,7 @@ def rescope_paragraph(*, report: Report, index: int, scope: ParagraphScope, by: 
 
 
 def _without_name(document: Document, former: ReportScope) -> Draft:
-    """Return the draft with a blank again where the former subject's name had filled one."""
+    """Return the draft with blanks again for the name of the former deputy, group or home."""
     draft, name = document.draft, former.subject_name
     if former.register_slug not in _NAME_BLANKS:
         return draft
@@ -206,12 +206,12 @@ def _with_typed_marked(document: Document, typed: Mapping[tuple[int, int], str])
 
 
 def _with_columns_of(document: Document, before: ReportScope, columns: SubjectColumns) -> Draft:
-    """Return the draft with the new subject's details (name, village…) in place of the old."""
+    """Return the draft with the new deputy's, group's or home's details in place of the old."""
     former, subject = before.subject, columns.scope.subject
     draft, template = document.draft, _template_of(document)
     readers = (SubjectColumns(recent_facts(before)), columns)
-    found = (one for reader in readers for one in reader.labelled_blanks(template.draft.text))
-    labelled = {one[0]: one[2:] for one in found}
+    found = (entry for reader in readers for entry in reader.labelled_blanks(template.draft.text))
+    labelled = {entry[0]: entry[2:] for entry in found}
     for blank in reversed(template.blanks):
         cited = cited_column(blank.chip.code) if blank.chip else None
         whose, column = cited or labelled.get(blank.in_template[0]) or (None, "")
@@ -226,10 +226,10 @@ def _with_columns_of(document: Document, before: ReportScope, columns: SubjectCo
 
 
 def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str, Link]:
-    """Return a paper's links retargeted from the subject of `before` to that of `scope`.
+    """Return a paper's links to totals, retargeted to the deputy, group or home of `scope`.
 
-    A link to the subject's total moves, or is dropped if it cannot. A town-wide total in a paper on
-    a subject stays. A link to one record is dropped.
+    A link to a total of the one that `before` is about moves, or is dropped if it cannot. Any other
+    total stays. A link to a single record is dropped.
     """
     if before.subject == scope.subject:
         return dict(links)
@@ -251,7 +251,7 @@ def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str
 
 
 def _filled(document: Document, facts: ReportFacts) -> Document:
-    """Return the document with its blanks filled from their links, or from a certain figure."""
+    """Return the document with each blank filled from its linked or certainly named statistic."""
     reader = read_paper(document.draft, facts)
     blanks = (place for place in reader.places.values() if place.is_blank)
     figures = {place.key: reader.figure_at(place) for place in blanks}
@@ -265,7 +265,7 @@ def _filled(document: Document, facts: ReportFacts) -> Document:
 
 @dataclass(frozen=True)
 class IncompleteTotal:
-    """A total of a paper on several years, with the years that the registers do not give."""
+    """A statistic in a paper on several years, with the `years` that the registers do not cover."""
 
     figure: Figure
     years: list[YearOfTotal]
@@ -279,8 +279,12 @@ def incomplete_totals(report: Report) -> list[IncompleteTotal]:
     facts = recent_facts(scope)
     reader, links = read_paper(draft_of_report(report), facts), document_of(report).links
     codes = dict.fromkeys(_codes_in(reader, links))
-    figures = (one for code in codes for one in _stated_parts(code) if adds_up_by_year(one))
-    by_code = {one.code: IncompleteTotal(one, facts.years_of(one.code)) for one in figures}
+    figures = (
+        figure for code in codes for figure in _stated_parts(code) if adds_up_by_year(figure)
+    )
+    by_code = {
+        figure.code: IncompleteTotal(figure, facts.years_of(figure.code)) for figure in figures
+    }
     return [total for total in by_code.values() if total.years]
 
 
@@ -294,7 +298,7 @@ def _codes_in(reader: PaperReader, links: Links) -> Iterator[str]:
 
 
 def _stated_parts(code: str) -> list[Figure]:
-    """Return the figures that the clerk can type for a code: itself, or a rate's two parts."""
+    """Return the statistics that the clerk can type for a code: itself, or a rate's two parts."""
     figure = figure_of(code)
     if figure is None or figure.kind is not Kind.RATE:
         return [figure] if figure else []
@@ -302,12 +306,13 @@ def _stated_parts(code: str) -> list[Figure]:
 
 
 def short_parts(report: Report, totals: Sequence[IncompleteTotal]) -> dict[Period, bool]:
-    """Return the part-years under six months at the ends of a paper on several years.
+    """Return whether the clerk has declared complete each short part-year of a multi-year paper.
 
-    Only those that a total lacks (False) or that the clerk has called complete (True) are keys.
+    These are the stretches under six months at the ends of its period. One that is not declared
+    complete is a key only if one of the `totals` lacks it.
     """
     period = ReportScope.of_report(report).period
-    lacking = {one.days for total in totals for one in total.years if one.stated is None}
+    lacking = {year.days for total in totals for year in total.years if year.stated is None}
     short = [days for days in years_in(period) if days.last - days.first < HALF_A_YEAR]
     if not short or period.first.year == period.last.year:
         return {}
@@ -322,8 +327,8 @@ def state_years(
 ) -> None:
     """Store hand-entered totals for years without records, and refill the report.
 
-    `totals` is keyed by figure code and period; None deletes one. Raises NotAllowed, DraftConflict,
-    ValidationError.
+    `totals` is keyed by statistic code and period; None deletes one. Raises NotAllowed,
+    DraftConflict, ValidationError.
     """
     report.must_be_written_by(by)
     if report.version != version:

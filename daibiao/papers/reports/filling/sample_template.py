@@ -1,4 +1,4 @@
-"""A template with blanks, with which to try filling before one has a template of one's own."""
+"""A sample template with blanks, for users who want to try filling before uploading their own."""
 
 from daibiao.text.documents import docx
 from daibiao.text.documents.text_to_paper import paper_from_text
@@ -25,5 +25,5 @@ _TEXT = """{town}{year}年人大工作汇报
 
 
 def sample_file(town: str, year: int) -> bytes:
-    """Return the sample for that town and year as a Word file."""
+    """Return the sample template for that town and year as a Word file."""
     return docx.write(paper_from_text(_TEXT.format(town=town, year=year)))

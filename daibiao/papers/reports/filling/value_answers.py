@@ -1,4 +1,4 @@
-"""Take in what the clerk typed or chose for the values and blanks of a stored report."""
+"""Save what the clerk typed or chose for the values and blanks of a stored report."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -38,10 +38,10 @@ class TableAnswers:
     """What the clerk submitted for a report's values and blanks, each named by its `span`.
 
     `typed` has the words for open or filled rows, and `chosen` a suggestion's `key`, `none` or an
-    OPERAND. The 【待核】 words of the row `kept` stay, and the row `corrected` takes its recorded
-    value. The blanks `left` stay empty, and the row `reopened` is to be filled after all. `linked`
-    has the column or figure that each of these blanks is filled from. `in_bulk` are those of the
-    `chosen` that one click took for a whole paragraph.
+    OPERAND. The unchecked (【待核】) words of the row `kept` stay, and the row `corrected` takes
+    its recorded value. The blanks `left` stay empty, and the row `reopened` is to be filled after
+    all. `linked` has the column or statistic that each of these blanks is filled from. `in_bulk`
+    are those of the `chosen` that one click took for a whole paragraph.
     """
 
     version: int
@@ -65,7 +65,10 @@ def template_of(review: PaperReview) -> TemplateBlanks:
 
 
 def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
-    """Save all input or none; return the count. Raises Refused, NotAllowed, DraftConflict."""
+    """Save the clerk's input for a report's values and blanks, all or none; return how many.
+
+    Raises Refused, NotAllowed, DraftConflict.
+    """
     report.must_be_written_by(by)
     if report.version != answers.version:
         raise DraftConflict(report)
@@ -92,7 +95,7 @@ def take_answers(*, report: Report, answers: TableAnswers, by: Author) -> int:
 
 
 def adopt_offer(*, report: Report, version: int, span: str, key: str, by: Author) -> None:
-    """Link a written value to the offer with this key, and write the recorded value in its place.
+    """Replace the written value at `span` with the suggested recorded value `key`, and link them.
 
     Raises Refused, NotAllowed, DraftConflict.
     """
@@ -111,7 +114,7 @@ def _describe(fillings: Sequence[BlankFilling], count: int) -> str:
 def _typed_phrases(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
 ) -> list[str]:
-    """Return the words around each number that the clerk typed, except in the plans."""
+    """Return the words around each number that the clerk typed, except in future plans."""
     places = (row.place for row in rows if row.place and row.span in answers.typed)
     return [
         reader.phrase_of(place)
@@ -125,16 +128,16 @@ def _written_and_linked(
 ) -> tuple[list[BlankFilling], set[TemplatePlace]]:
     """Return the text edits and the template spans to store for the clerk's input.
 
-    What was entered for a single row overrides a link given for its blank.
+    What was entered for a single row overrides a source chosen for its blank.
     """
     written = [*_written(rows, answers, review.draft.text)]
     if not answers.linked:
         return written, _places_after(review, answers)
     linker = BlankLinker(template_of(review), SubjectColumns(review.facts, by))
     linked = [
-        one
-        for one in linker.fillings(answers.linked)
-        if not any(row.start < one.end and one.start < row.end for row in rows)
+        filling
+        for filling in linker.fillings(answers.linked)
+        if not any(row.start < filling.end and filling.start < row.end for row in rows)
     ]
     places = linker.places(_places_after(review, answers), answers.linked)
     return [*written, *linked], places
@@ -143,7 +146,7 @@ def _written_and_linked(
 def _chosen_links(
     rows: Sequence[ValueRow], answers: TableAnswers, reader: PaperReader
 ) -> Iterator[tuple[str, Link]]:
-    """Yield (value key, link) for each link that the clerk chose. Raises RowGone."""
+    """Yield (value key, link) for each value whose source the clerk chose. Raises RowGone."""
     for row in rows:
         key = answers.chosen.get(row.span, SUGGESTED)
         if row.place is None or key == SUGGESTED:
@@ -176,7 +179,7 @@ def _places_after(review: PaperReview, answers: TableAnswers) -> set[TemplatePla
 
 
 def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iterator[BlankFilling]:
-    """Yield an edit that writes each entered value and drops its 【待核】. Raises RowGone."""
+    """Yield an edit that writes each entered value and drops its 【待核】 flag. Raises RowGone."""
     for row in rows:
         words = row.words.replace(UNCHECKED, "")
         if row.suggestion and answers.chosen.get(row.span) == SUGGESTED:

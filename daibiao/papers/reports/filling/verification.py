@@ -61,7 +61,7 @@ class VerifiedPaper:
         return self.review.sentences
 
     def linked(self, links: Links, readings: Mapping[str, str]) -> Self:
-        """Return a copy that is checked by a model's `links`, with its remarks on sentences."""
+        """Return a copy checked against the records that a model chose, with its remarks."""
         document = with_links(self.review.document, links, self.review.facts)
         return replace(self, review=replace(self.review, document=document, readings=readings))
 
@@ -86,7 +86,9 @@ class VerifiedPaper:
                 if start == end:
                     start, end = sentence.start, sentence.end
                 yield Annotation(start, end, f"{_LEVEL_WORDS[problem.level]}：{problem.message}。")
-        uncompared = [(one, value) for one in self.sentences for value in one.uncompared]
+        uncompared = [
+            (checked, value) for checked in self.sentences for value in checked.uncompared
+        ]
         if uncompared:
             first, words = self.sentences[0], "、".join(value.words for _, value in uncompared)
             message = f"全文有{len(uncompared)}处没能同台账核对，请自行查实：{words}。"
@@ -101,7 +103,7 @@ class VerifiedPaper:
                 yield sentence.start + start, sentence.start + end, value
 
     def counted_numbers(self) -> Iterator[BoundNumber]:
-        """Yield each number that was compared with a total, placed in the text as it was given."""
+        """Yield each number that was compared with a total, with offsets in the uploaded text."""
         alignment = Alignment(self.draft.text, self.upload.text)
         for start, end, value in self.placed_values():
             if total := value.counterpart and value.counterpart.total:
@@ -109,7 +111,7 @@ class VerifiedPaper:
                 yield BoundNumber(*span, total.code, total.name, total.value, total.unit)
 
     def mismatches(self) -> Iterator[Mismatch]:
-        """Yield each value that differs, placed in the text as it was given."""
+        """Yield each value that differs from the records, with offsets in the uploaded text."""
         alignment = Alignment(self.draft.text, self.upload.text)
         for start, end, value in self.placed_values():
             if value.verdict is ValueVerdict.DIFFERS:
@@ -118,12 +120,18 @@ class VerifiedPaper:
 
 
 def verify_paper(source: Path | bytes, facts: ReportFacts) -> VerifiedPaper:
-    """Read a file and check it. Raises Refused, with one sentence on the file or the year."""
+    """Parse a file and check it against the records.
+
+    Raises Refused for an unusable file, or for a period without records.
+    """
     return verify_upload(parse_file(source, with_blanks=False), facts)
 
 
 def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
-    """Check a file that was read already. Raises Refused."""
+    """Check a parsed upload against the records.
+
+    Raises Refused if it is empty or too long, or if the period has no records.
+    """
     if len(upload.text) > MAX_PAPER_CHARS:
         raise Refused(f"稿子超过{MAX_PAPER_CHARS // 10_000}万字，没有核对，请拆成几份再试。")
     draft = _draft_of(upload)
@@ -143,7 +151,7 @@ def verify_upload(upload: UploadedReport, facts: ReportFacts) -> VerifiedPaper:
 
 
 def verify_text(text: str, facts: ReportFacts) -> VerifiedPaper:
-    """Check a text that was read already, whatever its length and the records."""
+    """Check a plain text against the records, even if it is long or the period has no records."""
     upload = UploadedReport(plain_document(text))
     return _verified(upload, _draft_of(upload), facts)
 

@@ -42,7 +42,7 @@ class ValueOffer:
 
     @property
     def number(self) -> Decimal | None:
-        """Its value in the blank's unit, as 3 for 3万人; None for a day."""
+        """The suggested number in the blank's unit, as 3 for 3万人; None for a date."""
         amounts = find_amounts(self.words) if "月" not in self.words else []
         return amounts[0].value / amounts[0].scale if amounts else None
 
@@ -60,7 +60,7 @@ class ValueOffer:
 
 
 class OfferFinder:
-    """Finds the offers for the values of one reading of a paper, given its stored `links`."""
+    """Finds the recorded values to suggest for a paper's blanks and numbers."""
 
     def __init__(
         self, reader: PaperReader, links: Links, scopes: Mapping[int, ParagraphScope]
@@ -75,22 +75,22 @@ class OfferFinder:
         self._reader.period.book.load(key for link in links for key, _ in link.operands)
 
     def for_blank(self, place: ValueSpan) -> tuple[ValueOffer, ...]:
-        """Return a blank's offers: its link, earlier choices for its phrase, then guesses."""
+        """Return values to suggest for a blank: its linked one, earlier choices, then guesses."""
         link = self._links.get(place.key)
         has_no_record = link and link.linker is LinkAuthor.CLERK and not link.operands
         return () if has_no_record else _best(self._offers_for_blank(place, link))
 
     def may_guess(self, place: ValueSpan) -> bool:
-        """Return whether the value is a number that a record may hold, and no plan's target."""
+        """Return whether the value is a number that a record may hold, and not a future target."""
         is_number = place.mention.amount is not None and is_comparable(place.mention, "")
         return is_number and not self._reader.layout.is_plan(place.sentence)
 
     def for_number(self, place: ValueSpan) -> tuple[ValueOffer, ...]:
-        """Return the guesses at what a number without a link counts."""
+        """Return the recorded values that a written number without a known source may mean."""
         return _best(self._guesses(place))
 
     def for_question(self, place: ValueSpan, value: CheckedValue) -> tuple[ValueOffer, ...]:
-        """Return the recorded value from which a questioned one differs."""
+        """Return as a suggestion the recorded value that a doubtful written one differs from."""
         if value.linker is LinkAuthor.MODEL:
             return (*self.value_of(self._links.get(place.key), place),)
         if value.linker is LinkAuthor.PROGRAM and value.counterpart:
@@ -109,7 +109,7 @@ class OfferFinder:
         return _best(offer for offer in offers if offer.words != place.mention.words)
 
     def value_of(self, link: Link | None, place: ValueSpan) -> Iterator[ValueOffer]:
-        """Yield the link's value, if it has one that fits the place."""
+        """Yield the recorded value that `link` points to, if it suits this blank or number."""
         if link and link.operands and (linked := resolve(link, place.mention, self._records)):
             words = linked.words_like(place.mention, self._records.period.book_year)
             yield ValueOffer(link, linked.value.name, linked.value.fact, words)
@@ -138,7 +138,7 @@ class OfferFinder:
     def _remembered_offers(
         self, chosen: Mapping[str, ChoiceSource], place: ValueSpan
     ) -> Iterator[ValueOffer]:
-        """Yield the figures chosen for the same phrase before, unless this text adds a filter."""
+        """Yield the statistics chosen before for this phrase, unless this text adds a filter."""
         figure = self._reader.figure_at(place)
         is_due = not self._reader.layout.is_plan(place.sentence)
         for code, source in chosen.items():
@@ -172,20 +172,23 @@ class OfferFinder:
         yield from () if ranker.owner_at(place) else alike
 
     def _total_of(self, link: Link, place: ValueSpan) -> Iterator[ValueOffer]:
-        """Yield a link's value, also a county's incomplete sum, which only a person may choose."""
+        """Yield the total that `link` points to, even a county's incomplete sum.
+
+        Only a person may choose such a sum.
+        """
         for offer in self.value_of(link, place):
             if AGAINST + SHARE_OF in offer.fact.key and (offer.number or 0) > PERCENT:
                 continue  # its part and its whole are of different rows
             if not offer.words and self._records.is_of_county:
                 as_chosen = self.value_of(replace(link, linker=LinkAuthor.CLERK), place)
-                yield from (replace(one, link=link) for one in as_chosen)
+                yield from (replace(chosen, link=link) for chosen in as_chosen)
             yield offer
 
 
 def _best(offers: Iterable[ValueOffer]) -> tuple[ValueOffer, ...]:
     """Return the first few suggestions with distinct values, skipping inexact ones."""
     by_words: dict[str, ValueOffer] = {}
-    for offer in (one for one in offers if one.words):
+    for offer in (candidate for candidate in offers if candidate.words):
         first = by_words.setdefault(offer.words, offer)
         by_words[offer.words] = replace(first, is_likely=first.is_likely or offer.is_likely)
         if len(by_words) == MAX_OFFERS:

@@ -1,4 +1,4 @@
-"""The one review of a paper against the records, for pages, exports, signing and commands."""
+"""Review a paper against the records; pages, exports, signing and commands all use this."""
 
 import re
 from collections import Counter
@@ -59,13 +59,13 @@ _NUMBER_BUT_YEAR = re.compile(r"\d+(?![\d年])|[两二三四五六七八九十][
 
 @dataclass(frozen=True)
 class PaperReview:
-    """A `document` compared with the `facts`. Each part is worked out when it is first asked for.
+    """A `document` checked against the records: its values, blanks, sentences and findings.
 
-    `year` is the reported one, and `source` the text that the paper began from; without one,
-    borrowed words are not among the remarks. `dismissed` has the identities of the findings
-    that a person has put aside, `readings` a reviewing model's remark on each sentence, and
-    `typos` a language model's findings. With `has_masks`, as in a paper on one record, 王某某 is a
-    masked name and no blank.
+    Each part is computed on first use. `year` is the reported one, and `source` the text that the
+    paper began from; without one, borrowed words are not among the remarks. `dismissed` has the
+    identities of the findings that a person has put aside, `readings` a reviewing model's remark on
+    each sentence, and `typos` a language model's findings. With `has_masks`, as in a paper on one
+    record, 王某某 is a masked name and no blank.
     """
 
     document: Document
@@ -105,7 +105,7 @@ class PaperReview:
 
     @property
     def stated(self) -> list[PlacedChip]:
-        """The chips whose values the clerk entered or confirmed, not taken from records."""
+        """The live values (chips) that the clerk entered or confirmed, not taken from records."""
         return [shown.placed for shown in self.chips if shown.is_stated]
 
     @cached_property
@@ -134,7 +134,8 @@ class PaperReview:
         """The sentences that a person must read before signing.
 
         These are the ones that a person or a model wrote. One that came with the template is among
-        them if one of its values differs or has a link, or if a model remarked on it.
+        them if one of its values differs or was matched to a record by the clerk or a model, or if
+        a model remarked on it.
         """
         own = own_notes(self.draft, self.document.notes)
         prose = _sentences_with_numbers(self.draft, with_all_prose=bool(self.document.links))
@@ -199,7 +200,7 @@ class PaperReview:
 
     @cached_property
     def loose(self) -> tuple[OpenPlace, ...]:
-        """The typed numbers that are no chip, and that none of the `checked` sentences proves."""
+        """The text's numbers that are neither live values nor confirmed by a checked sentence."""
         draft, blanks = self.draft, {blank.start for blank in self._blanks}
         spans = ((slot.start, slot.end) for slot in parse(draft.text).slots)
         return tuple(
@@ -219,7 +220,7 @@ class PaperReview:
 
     @cached_property
     def rows(self) -> list[ValueRow]:
-        """A row for each blank and each value outside generated text; first those to settle."""
+        """A row for each blank and each value outside generated text; those to act on first."""
         blanks = {offset for blank in self._blanks for offset in range(blank.start, blank.end)}
         sums = remarks_on(self.draft, wrong_totals(self.draft), dismissed=self.dismissed)
         wrong = {r.finding.start for r in sums if r.finding.kind == WRONG_TOTAL and not r.is_kept}
@@ -274,7 +275,7 @@ class PaperReview:
 
     @property
     def heeded(self) -> tuple[DraftFinding, ...]:
-        """The remarks that have not been dismissed."""
+        """The findings on wording and names that have not been dismissed."""
         return tuple(remark for remark in self.remarks if not remark.is_kept)
 
     @property
@@ -288,7 +289,11 @@ class PaperReview:
 
 
 def _needs_reading(carried: CheckedSentence) -> bool:
-    """Return whether a template's sentence has a link, a model's remark or a wrong value."""
+    """Return whether a person must read a template's sentence before signing.
+
+    That is so if it has a wrong value, a model's remark, or a value that the clerk or a model
+    matched to a record.
+    """
     causes = {problem.cause for problem in carried.problems}
     return ProblemCause.SECOND_READER in causes or any(
         value.linker is not LinkAuthor.PROGRAM
@@ -298,7 +303,10 @@ def _needs_reading(carried: CheckedSentence) -> bool:
 
 
 def _sentences_with_numbers(draft: Draft, *, with_all_prose: bool) -> Iterator[DraftSentence]:
-    """Yield the prose and rows that have a number outside their chips, and no review mark."""
+    """Yield the ungenerated sentences and table rows that have a plain number and no review flag.
+
+    With `with_all_prose`, sentences without a number are yielded too.
+    """
     for sentence in sentences_of(draft):
         if sentence.is_written or MARKS.search(draft.text, sentence.start, sentence.end):
             continue

@@ -1,4 +1,4 @@
-"""Give each number of a paper the reader's offers, for the rows that the clerk has chosen."""
+"""Rank the statistics that each number of a paper may mean, filtered for its paragraph or row."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -23,23 +23,28 @@ class CountRanker:
         self._scope = reader.period.book.facts.scope
 
     def offers_at(self, place: ValueSpan) -> list[Link]:
-        """Return a value's candidate figures, best first, in its row's or paragraph's scope."""
+        """Return a value's candidate statistics, best first, filtered for its row or paragraph."""
         offers, period = self._reader.figure_at(place).offers, self._scope.period
         if owner := self.owner_at(place):
             own = (
-                [code_for(owner, without_subject(key)) for key, _ in one.operands] for one in offers
+                [code_for(owner, without_subject(key)) for key, _ in offer.operands]
+                for offer in offers
             )
             pairs = zip(offers, own, strict=True)
             return [
-                replace(one, operands=(*map(Operand, codes),)) for one, codes in pairs if all(codes)
+                replace(offer, operands=(*map(Operand, codes),))
+                for offer, codes in pairs
+                if all(codes)
             ]
         if scope := self._scopes.get(place.sentence.paragraph):
             whole = (_for_whole_period(link, period) for link in offers)
-            return [*dict.fromkeys(filter(None, (scope.narrow_link(one, period) for one in whole)))]
+            return [
+                *dict.fromkeys(filter(None, (scope.narrow_link(link, period) for link in whole)))
+            ]
         return [*offers]
 
     def is_likely(self, place: ValueSpan, link: Link) -> bool:
-        """Whether the value's best candidate is likely, and `link` has the same base figure."""
+        """Whether the value's best candidate statistic is likely and, filters aside, is `link`."""
         figure = self._reader.figure_at(place)
         first = figure.offers[0].operands[0].key if figure.offers else ""
         return (
@@ -47,12 +52,12 @@ class CountRanker:
         )
 
     def codes_at(self, place: ValueSpan) -> Iterator[str]:
-        """Yield the code of the figure that a value has, then those of its candidates."""
+        """Yield the code of the statistic that a value has, then those of its candidates."""
         links = (self.whole_link_at(place), *self.offers_at(place))
         return (link.operands[0].key for link in links if link)
 
     def scope_at(self, place: ValueSpan) -> ParagraphScope:
-        """Return the subject and months that a value counts: the clerk's choice, or by its text."""
+        """Return whom and which months a value counts: the clerk's choice, or as its text says."""
         if chosen := self._scopes.get(place.sentence.paragraph):
             return chosen
         figure = self._reader.figure_at(place)
@@ -73,9 +78,9 @@ class CountRanker:
         return self._columns.named_at(cell) if cell else None
 
     def whole_link_at(self, place: ValueSpan) -> Link | None:
-        """Return a link to a value's figures for the whole town and period; None if it has none.
+        """Return a link to a value's statistics for the whole town and period; None if it has none.
 
-        They come from its stored link, its chip, or the figure that its words certainly name.
+        They come from its stored link, its live number (chip), or what its words certainly name.
         """
         draft, figure = self._reader.draft, self._reader.figure_at(place)
         named = (
@@ -85,7 +90,7 @@ class CountRanker:
         link = self._links.get(place.key)
         if link is None or (link.is_in_bulk and not link.operands):
             link = Link(LinkAuthor.PROGRAM, tuple(map(Operand, named[:1])))
-        if not link.operands or not all(figure_of(one.key) for one in link.operands):
+        if not link.operands or not all(figure_of(operand.key) for operand in link.operands):
             return None
         return _for_whole_period(link, self._scope.period)
 

@@ -1,4 +1,4 @@
-"""Proofread a paper, and drop the findings that its records or its blanks already answer."""
+"""Proofread a paper, leaving out the findings on text that the records already support."""
 
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -32,13 +32,16 @@ _CHECKED_FINDING_KINDS = _SOURCE_FINDING_KINDS | {"name_not_in_records"}
 def proofread_draft(
     draft: Draft, context: ReportContext, chips: Sequence[ShownChip], typos: TyposByParagraph
 ) -> set[Finding]:
-    """Return the findings of the rules, of a language model's `typos`, and on tables and years."""
+    """Return the draft's proofreading findings: rules, a model's `typos`, table sums and years."""
     text = draft.text
     by_rules = proofread(text, context.facts(_chip_numbers(chips, context)))
     by_model = proofreader.findings(text, typos, by_rules)
     return {
-        *(replace(one, replacement="") if is_cut_out(one) else one for one in by_rules),
-        *(one for one in by_model if not one.is_silenced(text, context.style)),
+        *(
+            replace(finding, replacement="") if is_cut_out(finding) else finding
+            for finding in by_rules
+        ),
+        *(finding for finding in by_model if not finding.is_silenced(text, context.style)),
         *wrong_totals(draft),
         *_other_year_findings(draft, context.year),
     }
@@ -58,7 +61,7 @@ def remarks_on(
 
 
 def _is_left_to_check(finding: Finding, checked: Sequence[CheckedSentence]) -> bool:
-    """Whether a finding is redundant, since its sentence was compared with its facts."""
+    """Whether a finding is redundant, since its sentence was compared with its evidence."""
     around = (one for one in checked if one.start <= finding.start < one.end)
     return finding.kind in _CHECKED_FINDING_KINDS and any(one.facts for one in around)
 
@@ -95,7 +98,7 @@ def _is_in_listed_cell(draft: Draft, start: int, end: int) -> bool:
 
 
 def _chip_numbers(chips: Sequence[ShownChip], context: ReportContext) -> Iterator[BoundNumber]:
-    """Yield each numeric chip for proofreading, with the value that it displays."""
+    """Yield each live number (chip) for proofreading, with the value that it displays."""
     for shown in chips:
         counted, placed = context.values.get(shown.placed.chip.code), shown.placed
         if counted and placed.chip.is_number:

@@ -16,7 +16,7 @@ MAX_KEPT = 4  # reviews, for one town and period
 
 
 def review_of(report: Report, facts: ReportFacts | None = None) -> PaperReview:
-    """Return the report's review against `facts`, by default today's records of its scope."""
+    """Return the report checked against the records (`facts`, by default today's); cached."""
     facts = facts or recent_facts(ReportScope.of_report(report))
     document = document_of(report)
     review = PaperReview(

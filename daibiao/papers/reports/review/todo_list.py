@@ -1,4 +1,4 @@
-"""List what is left to do in a stored paper. Its page, the list and signing all show this."""
+"""List what is left to do in a stored paper, for its page, the list of papers and signing."""
 
 from bisect import bisect_right
 from collections import defaultdict
@@ -62,9 +62,9 @@ _KINDS_OF_STATES = {
 class TodoItem:
     """One thing for the clerk to decide, at `spans`, or without any on the whole `paragraph`.
 
-    `start` is the offset that orders it. It is about a value's `row`, a `chip` that differs from
-    the records, an unconfirmed example (`case`), or its findings (`remarks`). Dismissing the
-    finding of a row or of a checked `sentence` covers that whole sentence.
+    `start` is the offset that orders it. It is about a value's `row`, a live value (`chip`) that
+    differs from the records, an unconfirmed example (`case`), or its findings (`remarks`).
+    Dismissing the finding of a row or of a checked `sentence` covers that whole sentence.
     """
 
     kind: TodoKind
@@ -120,8 +120,8 @@ def _value_items(review: PaperReview) -> Iterator[TodoItem]:
     by_sentence = {sentence.start: remark for sentence, remark in noted}
     # These have items of their own, which hold their corrections.
     taken = [(shown.placed.start, shown.placed.end) for shown in review.changed]
-    taken += _spans_of(one for one in review.remarks if one.finding.kind == WRONG_TOTAL)
-    for row in (one for one in review.rows if one.state.needs_clerk):
+    taken += _spans_of(other for other in review.remarks if other.finding.kind == WRONG_TOTAL)
+    for row in (candidate for candidate in review.rows if candidate.state.needs_clerk):
         remark = None
         if row.state is not ValueState.OPEN and row.place:
             remark = by_sentence.get(row.place.sentence.start)
@@ -140,7 +140,7 @@ def _value_items(review: PaperReview) -> Iterator[TodoItem]:
 
 
 def changed_chip_items(review: PaperReview) -> Iterator[TodoItem]:
-    """Yield an error to-do for each chip that differs from the current records."""
+    """Yield an error to-do for each live value (chip) that differs from the current records."""
     for shown in review.changed:
         placed = shown.placed
         yield TodoItem(
@@ -157,10 +157,16 @@ def _sentence_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield to-dos for sentence problems other than wrong values, and unconfirmed examples."""
     differing = [row for row in review.rows if row.state in {ValueState.ERROR, ValueState.QUESTION}]
     for sentence, remark in review.unsettled:
-        problems = [one for one in sentence.problems if not _is_of_value(one, sentence, differing)]
+        problems = [
+            problem
+            for problem in sentence.problems
+            if not _is_of_value(problem, sentence, differing)
+        ]
         if not problems:
             continue
-        first = next((one for one in problems if one.level is ProblemLevel.ERROR), problems[0])
+        first = next(
+            (problem for problem in problems if problem.level is ProblemLevel.ERROR), problems[0]
+        )
         span = (sentence.start + first.start, sentence.start + first.end)
         yield TodoItem(
             kind=TodoKind.ERROR if first.level is ProblemLevel.ERROR else TodoKind.SENTENCE,
@@ -199,7 +205,9 @@ def _paragraph_items(review: PaperReview) -> Iterator[TodoItem]:
     """Yield to-dos for last year's paragraphs, suggested paragraphs and open comments."""
     starts = review.draft.starts
     marked: dict[int, list[DraftFinding]] = defaultdict(list)
-    for remark in (one for one in review.heeded if _is_in_outdated_prose(one, review.draft)):
+    for remark in (
+        candidate for candidate in review.heeded if _is_in_outdated_prose(candidate, review.draft)
+    ):
         marked[remark.paragraph].append(remark)
     for index, remarks in marked.items():
         yield TodoItem(

@@ -10,7 +10,7 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence, sentences_of
 
 @dataclass(frozen=True)
 class UnseenCase:
-    """A sentence whose `chips` quote text of a record that nobody has confirmed yet."""
+    """A sentence that quotes a record's free text (in `chips`) which nobody has confirmed yet."""
 
     sentence: DraftSentence
     chips: tuple[Chip, ...]
@@ -22,7 +22,7 @@ class UnseenCase:
 
 
 def unseen_cases(draft: Draft, codes: Collection[str]) -> tuple[UnseenCase, ...]:
-    """Return the sentences that have a chip with one of these codes."""
+    """Return the sentences that quote unconfirmed record text, given the `codes` of such quotes."""
     cases = (
         UnseenCase(sentence, tuple(chip for chip in sentence.chips if chip.code in codes))
         for sentence in sentences_of(draft)

@@ -1,4 +1,4 @@
-"""Answer the words that are typed into a value's box with the recorded values that fit it."""
+"""Search the totals and records for the words that the clerk types into a blank."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
@@ -33,7 +33,7 @@ MAX_FIGURES_TO_INSERT = 8
 
 @dataclass
 class ValueAnswers:
-    """The results of a search for a blank's value: `offers`, best first.
+    """The results of a search for a blank's value: the suggested values (`offers`), best first.
 
     `uncounted` are matching totals without an exact number. `lacks_likeliest` means that the first
     of those is the best match.
@@ -45,7 +45,7 @@ class ValueAnswers:
 
 
 def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
-    """Return the figures that the words may mean in this paper, best first. Raises Refused."""
+    """Return the statistics that the words may mean in this paper, best first. Raises Refused."""
     codes = _codes_asked(words, facts, RowSelection(subject=facts.scope.subject))
     return [*filter(None, map(figure_of, dict.fromkeys(codes)))][:MAX_FIGURES_TO_INSERT]
 
@@ -53,7 +53,7 @@ def find_totals(words: str, facts: ReportFacts) -> list[Figure]:
 def answers_for(words: str, place: ValueSpan, review: PaperReview) -> ValueAnswers:
     """Return the totals, then single records' values, that a search typed at a value finds.
 
-    Totals have the scope of the value's paragraph or cell, unless the words name another. Raises
+    Totals are filtered like the value's paragraph or cell, unless the words name another. Raises
     Refused for a time that is not understood.
     """
     amount, index = place.mention.amount, review.reader.period.records.index
@@ -97,7 +97,7 @@ def _selection_at(place: ValueSpan, review: PaperReview) -> RowSelection:
 def _codes_asked(
     words: str, facts: ReportFacts, selection: RowSelection, unit: str | None = None
 ) -> Iterator[str]:
-    """Yield the codes of the figures that the words ask for, limited by `selection`.
+    """Yield the codes of the statistics that the words ask for, limited by `selection`.
 
     For a table cell, whose `unit` is "", only exact matches are yielded.
     """
@@ -107,7 +107,11 @@ def _codes_asked(
         selection = replace(selection, session=selection.subject, subject=None)
     for name in sessions_named_in(words):
         held = town.sittings_of_period
-        meant = [one for one in held if is_same_session(name, f"{one.term}届{one.number}次")]
+        meant = [
+            sitting
+            for sitting in held
+            if is_same_session(name, f"{sitting.term}届{sitting.number}次")
+        ]
         if len(meant) != 1:
             return
         session = town.subject_for(SubjectKind.SESSION, meant[0].key)
@@ -127,7 +131,7 @@ def _codes_asked(
 
 
 def _in_asked_days(asked: AskedFigures, period: Period) -> Iterator[str]:
-    """Yield the codes for the days that were asked for, less those that cannot be counted so."""
+    """Yield the asked statistics' codes limited to the asked days, skipping any that cannot be."""
     days = asked.days or period
     months = "-".join(map(str, dict.fromkeys((days.first.month, days.last.month))))
     is_of_months = days.first in period and days.last in period and days_of(months, period) == days
@@ -142,7 +146,7 @@ def _in_asked_days(asked: AskedFigures, period: Period) -> Iterator[str]:
 
 
 def _offer(operand: Operand, place: ValueSpan, review: PaperReview) -> Iterator[ValueOffer]:
-    """Yield the operand's value, if it is known exactly and fits the place."""
+    """Yield the recorded value `operand` as a suggestion, if it is exact and suits the blank."""
     offers = review.finder.value_of(Link(LinkAuthor.CLERK, (operand,)), place)
     return (offer for offer in offers if offer.words)
 
@@ -153,7 +157,9 @@ def _record_offers(
     """Return the values of the records that have most of these terms."""
     index = review.reader.period.records.index
     scores = index.search({term: weight for term, weight in terms.items() if len(term) > 1})
-    entries = sorted((one for one in scores if not one.fact.total), key=scores.__getitem__)
+    entries = sorted(
+        (indexed for indexed in scores if not indexed.fact.total), key=scores.__getitem__
+    )
     offers: list[ValueOffer] = []
     for entry in reversed(entries[-MAX_RECORDS:]):
         values = operands_of(entry.fact, index).items()

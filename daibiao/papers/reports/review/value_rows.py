@@ -65,10 +65,10 @@ _LABELS = dict(
 class ValueRow:
     """One value or blank of a paper, at `start:end` of the draft, with its state.
 
-    Only a row with a `place` can have a link. `before` and `after` are the rest of its sentence. An
-    open row `is_marked` if it has words with 【待核】, and `why` says why it was not filled. A
-    blank that no link can fill may have a `suggestion`. `earlier` is what the template had here,
-    and `heading` that of a cell's column.
+    Only a row with a `place`, its parsed span, can be linked to a record. `before` and `after` are
+    the rest of its sentence. An open row `is_marked` if it has words flagged as unchecked
+    (【待核】), and `why` says why it was not filled. A blank that no linked value can fill may have
+    a `suggestion`. `earlier` is what the template had here, and `heading` that of a cell's column.
     """
 
     state: ValueState
@@ -90,7 +90,7 @@ class ValueRow:
 
     @cached_property
     def offers(self) -> tuple[ValueOffer, ...]:
-        """The recorded values that it may mean, best first. They are found when first asked for."""
+        """The recorded values that this blank or value may mean, best first."""
         finder, place, value = self.finder, self.place, self.value
         if finder is None or place is None:
             return ()
@@ -107,7 +107,7 @@ class ValueRow:
 
     @property
     def is_routine(self) -> bool:
-        """Whether it is a year, or a session's name, that agrees and was not changed."""
+        """Whether the value is a year, or a session's name, that agrees and was not changed."""
         mention = self.place.mention if self.place else None
         if mention is None or self.state is not ValueState.AGREES or self.earlier:
             return False
@@ -132,7 +132,7 @@ class ValueRow:
 
     @property
     def takes_typing(self) -> bool:
-        """Whether it is a blank, or a number that was filled into one."""
+        """Whether the clerk may type here: the row is a blank, or a number filled into one."""
         is_number = self.place is not None and self.place.mention.amount is not None
         return self.state is ValueState.OPEN or (self.state is ValueState.FILLED and is_number)
 
@@ -141,7 +141,10 @@ class ValueRow:
         return f"{self.start}-{self.end}"
 
     def chosen_link(self, key: str) -> Link:
-        """Return the clerk's link for the offer with this key, or for NO_FACT. Raises RowGone."""
+        """Return the clerk's link to the suggested value `key`, or to no record for NO_FACT.
+
+        Raises RowGone.
+        """
         if key == NO_FACT:
             return Link(LinkAuthor.CLERK)
         for offer in self.offers:
@@ -153,7 +156,7 @@ class ValueRow:
 def blank_rows(
     reader: PaperReader, finder: OfferFinder, blanks: Sequence[OpenPlace], links: Links
 ) -> list[ValueRow]:
-    """Return a row for each open place, with any suggestion that needs no link."""
+    """Return a row for each blank, with a suggested name or session number where one is known."""
     draft = reader.draft
     values = (
         place for place in reader.places.values() if place.mention.amount or place.mention.time
@@ -162,7 +165,9 @@ def blank_rows(
     rows = []
     for blank in blanks:
         first = bisect_right(spans, blank.start, key=itemgetter(1))
-        place = next((one for start, _, one in spans[first : first + 1] if start < blank.end), None)
+        place = next(
+            (span for start, _, span in spans[first : first + 1] if start < blank.end), None
+        )
         link, why = links.get(place.key) if place else None, blank.why
         if link and not link.operands:
             why = UNREAD_QUERY if link.is_unread else f"台账里没有（{link.linker.label}）"
@@ -178,7 +183,9 @@ def written_rows(
 ) -> Iterator[ValueRow]:
     """Yield a row for each value of the checked sentences, with the state of its verdict."""
     draft = reader.draft
-    values = {(one.start, value.start): value for one in checked for value in one.values}
+    values = {
+        (sentence.start, value.start): value for sentence in checked for value in sentence.values
+    }
     for place in reader.places.values():
         if value := values.get((place.sentence.start, place.mention.start)):
             row = _row(_state_of(value), draft, *place.span_in(draft))
@@ -188,8 +195,8 @@ def written_rows(
 
 def with_template_place(row: ValueRow, text: str, places: Sequence[TemplatePlace]) -> ValueRow:
     """Return the row with what its template had there, or as left empty if the clerk said so."""
-    own = [one for one in places if row.start <= one.start and one.end <= row.end]
-    if row.state is ValueState.OPEN and any(one.is_left for one in own):
+    own = [place for place in places if row.start <= place.start and place.end <= row.end]
+    if row.state is ValueState.OPEN and any(place.is_left for place in own):
         return replace(row, state=ValueState.LEFT)
     earlier = earlier_words(text, row.start, row.end, own)
     return row if earlier == row.words else replace(row, earlier=earlier)
@@ -198,7 +205,11 @@ def with_template_place(row: ValueRow, text: str, places: Sequence[TemplatePlace
 def _with_suggestions(
     rows: Sequence[ValueRow], text: str, scope: ReportScope
 ) -> Iterator[ValueRow]:
-    """Suggest the name of the paper's subject, and the numbers for 第××届 and 第××次会议."""
+    """Yield the rows, with text suggested for the blanks that no statistic can fill.
+
+    These are the name of whom the paper is about, and the numbers of the term (第××届) and the
+    session (第××次会议).
+    """
     names = [*find_subject_blanks(text, scope.subject.kind)] if scope.subject else []
     for row in rows:
         name = next((span for span in names if span[0] <= row.start < span[1]), None)

@@ -1,6 +1,6 @@
-"""Offer the subjects and periods of a paper, and propose those that its title and signature name.
+"""List whom and which period a paper can be about, and guess both from its title and signature.
 
-A proposal only preselects: the clerk sees it beside the paper's name, and the commands print it.
+A guess only preselects: the clerk sees it beside the paper's name, and the commands print it.
 """
 
 from collections import Counter
@@ -41,7 +41,7 @@ _OF_THE_OFFICE = ("主席", "主任", "工委")
 
 @dataclass(frozen=True)
 class PaperSubject:
-    """A session, a deputy, a group or a home. `label` tells namesakes apart."""
+    """A session, deputy, group or home that a paper can be about; `label` tells namesakes apart."""
 
     kind: SubjectKind
     row: int
@@ -59,8 +59,8 @@ def subjects_of(town: Township) -> list[PaperSubject]:
     groups = Group.objects.counted().filter(township=town)
     subjects = [
         *sessions_of(town),
-        *(PaperSubject(SubjectKind.HOME, one.pk, one.name, one.name) for one in homes),
-        *(PaperSubject(SubjectKind.GROUP, one.pk, one.name, one.name) for one in groups),
+        *(PaperSubject(SubjectKind.HOME, home.pk, home.name, home.name) for home in homes),
+        *(PaperSubject(SubjectKind.GROUP, group.pk, group.name, group.name) for group in groups),
     ]
     persons = Person.objects.filter(township=town).order_by("name", "pk")
     deputies = [*persons.values_list("pk", "name", "village__name")]
@@ -84,7 +84,7 @@ def sessions_of(town: Township, period: Period | None = None) -> list[PaperSubje
 def session_named(text: str, sessions: Sequence[PaperSubject]) -> PaperSubject | None:
     """Return the one session that the text speaks of; None if it names none, or several."""
     fitting = [
-        {one for one in sessions if is_same_session(words, one.name)}
+        {session for session in sessions if is_same_session(words, session.name)}
         for words in sessions_named_in(text)
     ]
     named = set().union(*fitting)
@@ -98,7 +98,7 @@ def scope_of(town: Township, period: Period, subject: PaperSubject | None) -> Re
 
 
 def propose_subject(text: str, town: Township, period: Period) -> PaperSubject | None:
-    """Return whom the paper is about; None for the town, or where two would fit.
+    """Guess the deputy, group, home or session that a text is about; None if the town or unsure.
 
     A deputy's name in a byline makes it their paper only if they speak of their own work.
     """
@@ -126,8 +126,12 @@ def propose_subject(text: str, town: Township, period: Period) -> PaperSubject |
         # A title such as 代表之家工作总结 leaves the name to the signature.
         places += [(kind, bylines) for word, kind in _KINDS_BY_WORD.items() if word in title]
     for kind, texts in places:
-        if named := {name for one in texts for name in _names_in(one, kind, names)}:
-            fitting = [one for one in subjects_of(town) if one.kind is kind and one.name in named]
+        if named := {name for passage in texts for name in _names_in(passage, kind, names)}:
+            fitting = [
+                subject
+                for subject in subjects_of(town)
+                if subject.kind is kind and subject.name in named
+            ]
             return fitting[0] if len(fitting) == 1 else None
     is_read_there = _READ_AT_A_SESSION.search(title) or is_personal_report(text)
     return None if is_read_there else session_named(title, sessions_of(town, period))
@@ -154,7 +158,7 @@ def _is_of_a_list(line: str) -> bool:
 
 
 def _names_in(text: str, kind: SubjectKind, names: Names) -> Iterator[str]:
-    """Yield the names of this kind of subject in the text.
+    """Yield the names of deputies, groups or homes in the text, as `kind` says.
 
     A village's name stands for its deputies' home only if the text has 之家 or 联络站.
     """
@@ -180,14 +184,14 @@ def propose_span(text: str, spans: Sequence[ReportSpan]) -> ReportSpan:
         if reviewed.since > year:
             return office
         since = custom_span(date(reviewed.since, 1, 1), office.period.last)
-        return next((one for one in terms if one.period.first.year == reviewed.since), since)
+        return next((term for term in terms if term.period.first.year == reviewed.since), since)
     title = "".join(line.text for line in title_lines(parse(text).lines)).partition("。")[0]
     part = None if is_title_of_plan(title) else period_of_form(text).part_of(year)
     if part and part.last.year == year and "。" not in text.partition("\t")[0]:
         own = custom_span(part.first, part.last)
         return next((span for span in spans if span.period == part), own)
     times = [word.meaning for word in words_of(title, 0, len(title)) if word.role is Role.WHEN]
-    months = next((one for one in times if "-" in one), "")
+    months = next((time for time in times if "-" in time), "")
     if months not in PARTS_OF_A_YEAR or is_title_of_plan(title):
         return office
     days = days_of(months, Period.year(year))

@@ -1,4 +1,4 @@
-"""Which rows a paragraph counts: those of its paper, unless the clerk has said otherwise."""
+"""A paragraph's own filter: the deputy, group, home or session and the months that it counts."""
 
 from dataclasses import dataclass, replace
 
@@ -30,7 +30,10 @@ PARTS_OF_A_TERM = {THIS_YEAR: "最后一年"}
 
 @dataclass(frozen=True)
 class ParagraphScope:
-    """The `subject` and `months` that a paragraph counts; by default the town, whole period."""
+    """A filter on a paragraph's statistics; by default the whole town and period.
+
+    `subject` is the deputy, group, home or session counted, and `months` a range such as "1-6".
+    """
 
     subject: Subject | None = None
     months: str = ""
@@ -40,7 +43,7 @@ class ParagraphScope:
         return self.subject.value if self.subject else "", self.months
 
     def narrow(self, code: str, period: Period) -> str:
-        """Return a figure's code limited to this subject and months; "" if that is impossible."""
+        """Return a statistic's code with this filter applied; "" if that is impossible."""
         code = without_subject(code)
         if self.months and not (is_of_stocks(code) or _has_own_days(code)):
             code = in_days(code, self.months, period)
@@ -49,7 +52,7 @@ class ParagraphScope:
         return of_subject(code, self.subject) if self.subject else code
 
     def narrow_link(self, link: Link, period: Period) -> Link | None:
-        """Return a link with each figure limited to this scope; None if one cannot be."""
+        """Return the link with this filter on each of its statistics; None if one can't take it."""
         codes = [
             self.narrow(one.key, period) if figure_of(one.key) else "" for one in link.operands
         ]
@@ -62,12 +65,12 @@ def _has_own_days(code: str) -> bool:
 
 
 def whole_period_code(code: str, period: Period) -> str:
-    """Return a figure's code without its subject and date filters."""
+    """Return a statistic's code without its filters on a deputy, group or home and on dates."""
     return in_days(without_subject(code), "", period) or code
 
 
 def scopes_of(document: Document) -> dict[int, ParagraphScope]:
-    """Return by paragraph the scopes that the clerk has set."""
+    """Return the filters that the clerk has set on paragraphs' statistics, by paragraph index."""
     return {
         index: ParagraphScope(Subject.parse(subject), months)
         for index, (subject, months) in document.scopes.items()

@@ -9,7 +9,10 @@ from daibiao.papers.reports.scopes.paper_scope import subjects_of
 
 
 def owners_by_label(town: Township) -> dict[str, Owner]:
-    """Return the town's villages and subjects by label; a name two deputies share is no key."""
+    """Return the town's villages, sessions, homes, groups and deputies by their labels.
+
+    Deputies who share a name are found only by the label that tells them apart.
+    """
     villages = Village.objects.filter(township=town).values_list("name", flat=True)
     subjects = {one.label: Subject(one.kind, one.row - town.pk) for one in subjects_of(town)}
     return {name: name for name in villages} | subjects

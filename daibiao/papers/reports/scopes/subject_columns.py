@@ -1,4 +1,4 @@
-"""Fill a blank from a column of the own record of a paper's subject, or of whom its row names."""
+"""Fill blanks with details (name, village…) from the record of a deputy, group or home."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
@@ -60,7 +60,7 @@ class SubjectColumns:
         return {name: one for name, one in columns if self._sees_contacts or not one.is_restricted}
 
     def chip(self, subject: Subject, column: str) -> Chip | None:
-        """Return a chip with a column of the subject's record; None if empty or not visible.
+        """Return a deputy's, group's or home's `column` as a live value; None if empty or hidden.
 
         A restricted column's chip has no code, and goes into the paper as plain words.
         """
@@ -84,7 +84,7 @@ class SubjectColumns:
         return self._subject_among([*names]) if cell.above else None
 
     def named_at(self, cell: FormSlot) -> Owner | None:
-        """Return the subject or village named by a cell's row, column or form heading, if any."""
+        """Return the deputy, group, home or village that a cell's row, column or form names."""
         named = self.named_in_row(cell) or self._subject_among(cell.above)
         in_list = (*cell.beside, *cell.above) if cell.above else ()
         return named or first_owner(self._owners, (*in_list, cell.card_name or ""))
@@ -101,7 +101,7 @@ class SubjectColumns:
         """Return the deputy, group or home whose details a form's cell asks for, or None.
 
         That is the one that its row names. For a one-person form or a list's only row, it is the
-        name above the form, or else the paper's subject.
+        name above the form, or else the one that the paper is about.
         """
         is_own = not cell.above or cell.label not in cell.above
         is_own = is_own or (cell.is_alone and not cell.beside)
@@ -116,13 +116,13 @@ class SubjectColumns:
         return bool(subject) and _column_named(words, subject) == "name"
 
     def labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
-        """Yield (start, end, subject, column) for each blank labelled with a record's column."""
+        """Yield (start, end, whose record, column) for each blank whose label names a column."""
         found = [*self._labelled_blanks(text)]
         unsure = only_offered_columns(self.scope) if found else ()
         return (one for one in found if one[3] not in unsure)
 
     def _labelled_blanks(self, text: str) -> Iterator[tuple[int, int, Subject, str]]:
-        for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
+        for cell in (slot for cells in form_cells(text) for slot in cells if slot.is_blank):
             owner = self.owner_of(cell)
             if owner and (column := _column_named(cell.label, owner)):
                 yield cell.start, cell.end, owner, column
@@ -143,7 +143,7 @@ class SubjectColumns:
                 yield blank.start, blank.end, subject, column
 
     def edits(self, text: str) -> Iterator[TextEdit]:
-        """Yield the edits that fill blanks for a subject's details, the town and the quarter."""
+        """Yield the edits that fill in a deputy's, group's or home's details, town and quarter."""
         for start, end, subject, column in self.labelled_blanks(text):
             if value := self.chip(subject, column):
                 yield TextEdit(start=start, end=end, text=value.text, figure=value.code or None)
@@ -152,7 +152,7 @@ class SubjectColumns:
                 yield TextEdit(start=start, end=end, text=text[start:end], is_open=True, why=why)
         yield from quarter_edits(text, self.scope.period)
         town = self.scope.town
-        for cell in (one for cells in form_cells(text) for one in cells if one.is_blank):
+        for cell in (slot for cells in form_cells(text) for slot in cells if slot.is_blank):
             # On a deputy's card, 单位 is an employer.
             is_employer = cell.label == "单位" and (self.scope.subject or cell.card_name)
             if town and cell.asks_for_town and not is_employer:
@@ -167,7 +167,7 @@ class SubjectColumns:
 
 
 def cited_column(code: str) -> tuple[Subject, str] | None:
-    """Return (subject, column) for a chip that shows a subject's record; else None."""
+    """Return (whose record, column) if `code` cites a deputy's, group's or home's; else None."""
     citation = Citation.parse(code)
     for kind in SubjectKind:
         if citation and citation.key is not None and citation.kind == record_kind_of(kind):
@@ -176,7 +176,7 @@ def cited_column(code: str) -> tuple[Subject, str] | None:
 
 
 def _own_group_blanks(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the spans that stand for the speaker's group. A bare 小组 may be a village's."""
+    """Yield the spans of blanks for the speaker's deputy group; a bare 小组 may be a village's."""
     for start, end in find_subject_blanks(text, SubjectKind.GROUP):
         is_own = _BEFORE_OWN_GROUP.search(text, max(0, start - _MAX_LOOKBACK), start)
         if is_own and text.endswith("代表小组", start, end):
@@ -188,7 +188,11 @@ def _label_before(text: str, at: int) -> str:
 
 
 def _column_named(label: str, subject: Subject | None) -> str:
-    """代表小组（个） is a count, although a deputy has a 代表小组."""
+    """Return the column of a deputy's, group's or home's record that a label asks for, or "".
+
+    A label with a counting unit asks for none: 代表小组（个） is a count, although a deputy has a
+    代表小组.
+    """
     words = bare_label(label)
     if subject is None or label.endswith(("（个）", "(个)")):
         return ""

@@ -1,4 +1,4 @@
-"""The chairperson's optional reading of a draft: remarks on paragraphs, then 同意 or 退回."""
+"""The chairperson's optional review of a draft: comments on paragraphs, then approval or return."""
 
 from django.db import transaction
 

@@ -1,4 +1,4 @@
-"""What the signer must know and accept: missing rows, odd figures, names, open comments."""
+"""Warnings to accept before signing a report: missing rows, odd totals, names, open comments."""
 
 import operator
 from collections import Counter
@@ -102,11 +102,15 @@ def missing_parts(report: Report, draft: Draft) -> str:
 def _borrowed_words(review: PaperReview) -> Iterator[SigningCaveat]:
     """Yield a caveat for each outdated campaign or date, and one for all unrecorded words."""
     findings = [remark.finding for remark in review.borrowed]
-    text, lacking = review.draft.text, [one.quote for one in findings if one.code != OUT_OF_DATE]
-    for one in findings:
-        if one.code == OUT_OF_DATE:
+    text, lacking = (
+        review.draft.text,
+        [found.quote for found in findings if found.code != OUT_OF_DATE],
+    )
+    for finding in findings:
+        if finding.code == OUT_OF_DATE:
             yield SigningCaveat(
-                f"正文写到“{one.quote}”：{one.message}", _sentences_naming(text, [one.quote])
+                f"正文写到“{finding.quote}”：{finding.message}",
+                _sentences_naming(text, [finding.quote]),
             )
     if lacking:
         listed = "".join(f"“{words}”" for words in lacking)
@@ -159,7 +163,7 @@ def _sentences_naming(text: str, names: Collection[str]) -> tuple[str, ...]:
 def _partial_sums(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
     """Yield a caveat for each reason that a county's totals are incomplete, with its sentences."""
     chips = draft.chips if facts.scope.town is None else ()
-    codes = [*dict.fromkeys(one.chip.code for one in chips if figure_of(one.chip.code))]
+    codes = [*dict.fromkeys(placed.chip.code for placed in chips if figure_of(placed.chip.code))]
     facts.count_figures(codes)
     by_note: dict[str, set[str]] = {}
     for total in map(facts.assessed, codes):
@@ -275,7 +279,7 @@ def _sentences(draft: Draft, is_affected: Callable[[str], bool]) -> tuple[str, .
 
 
 def _implausible_figures(draft: Draft, facts: ReportFacts) -> Iterator[SigningCaveat]:
-    """Yield a caveat for each head count that seems too low beside a related figure."""
+    """Yield a caveat for each head count that seems too low beside a related statistic."""
     unchecked = {placed.chip.code for placed in draft.chips}
     facts.count_figures(c for a, _, b, _ in _IMPLAUSIBLE if a in unchecked for c in (a, b))
     for code, is_implausible, other, relation in _IMPLAUSIBLE:

@@ -43,12 +43,14 @@ def edition_for_others(edition: Edition) -> Draft:
 
 
 def withhold_confidential(draft: Draft, report: Report) -> Draft:
-    """Return the draft with （已保密） for values that now-confidential records no longer show.
+    """Return the draft with values from now-confidential records replaced by （已保密）.
 
     A row that was written from the clerk's summary stays as it is.
     """
     lists = [
-        one for one in load_lists(report.lists) if one.register_slug in {OPINIONS, SUGGESTIONS}
+        stored
+        for stored in load_lists(report.lists)
+        if stored.register_slug in {OPINIONS, SUGGESTIONS}
     ]
     if not (lists or any(placed.chip.cites_record for placed in draft.chips)):
         return draft
@@ -107,7 +109,7 @@ def _withhold_quotations(draft: Draft, scope: ReportScope, confidential: KeysByR
 def _codes_that_cite(
     draft: Draft, scope: ReportScope, confidential: KeysByRegister
 ) -> Iterator[str]:
-    """Yield the codes of the chips that quote one of these records, or the clerk's note on it."""
+    """Yield the codes of the draft's quotations of a confidential record or of the note on it."""
     if not confidential[OPINIONS]:
         return
     on_them = Q(book=OPINIONS, row__in=confidential[OPINIONS])

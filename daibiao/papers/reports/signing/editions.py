@@ -1,6 +1,6 @@
-"""Signed editions: what blocks a sign-off, the frozen figures, and changes since then.
+"""Signed editions: what blocks a sign-off, the frozen statistics, and changes since then.
 
-A frozen figure keeps the rows that it was counted from, so it can be compared with the registers
+A frozen statistic keeps the rows that it was counted from, so it can be compared with the registers
 at any later time.
 """
 
@@ -42,7 +42,7 @@ SEALED_FIELDS = (
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenFigure:
-    """A figure as signed.
+    """A statistic's value when a report was signed, with the rows that it was counted from.
 
     `rows` lists the keys of its rows as ranges (`3-7,12`). `digest` covers each row's contribution,
     so that corrections are detected as well as additions and removals.
@@ -63,7 +63,7 @@ class FrozenFigure:
 def freeze_figure(
     *, code: str, name: str, unit: str, value: str, contributions: Mapping[int, object]
 ) -> FrozenFigure:
-    """Build a frozen figure from each row's contribution, by key."""
+    """Return a statistic as signed, given what each counted row contributes, by the row's key."""
     keys = sorted(contributions)
     lines = "\n".join(f"{key}\t{contributions[key]}" for key in keys)
     return FrozenFigure(
@@ -72,7 +72,7 @@ def freeze_figure(
 
 
 def digest(text: str) -> str:
-    """SHA-256 in hexadecimal."""
+    """Return the text's SHA-256 in hexadecimal."""
     return sha256(text.encode()).hexdigest()
 
 
@@ -116,7 +116,7 @@ class SignOffBlockers:
 
 @dataclass(frozen=True)
 class FigureDrift:
-    """A signed figure with the different value that the registers give `now`."""
+    """A signed statistic with the different value that the registers give `now`."""
 
     figure: FrozenFigure
     now: str
@@ -124,7 +124,7 @@ class FigureDrift:
 
 @dataclass(frozen=True)
 class FrozenRows:
-    """How a signed figure's rows changed since: keys added (`come`), `gone`, or a correction."""
+    """How a signed statistic's rows changed since: keys added (`come`), `gone`, or a correction."""
 
     come: set[int]
     gone: set[int]
@@ -138,7 +138,7 @@ def sign_off_blockers(review: PaperReview) -> SignOffBlockers:
 
 
 def freeze_figures(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:
-    """Return each figure linked in the text once, with its value and the rows counted."""
+    """Return each statistic that the draft shows, once, with its value and the rows counted."""
     codes = dict.fromkeys(p.chip.code for p in draft.chips if figure_of(p.chip.code))
     figures = [require_figure(code) for code in codes]
     counted, towns = chip_counts_of(place, period, figures), towns_of(place)
@@ -157,7 +157,7 @@ def freeze_figures(draft: Draft, place: Township | County, period: Period) -> li
 def with_sentence_facts(
     paragraphs: list[dict[str, Any]], checked: Iterable[CheckedSentence]
 ) -> list[dict[str, Any]]:
-    """Return the stored paragraphs with each checked sentence and its facts, as they were read."""
+    """Return the stored paragraphs, adding in place each checked sentence and its evidence."""
     for sentence in checked:
         if facts := [{"key": fact.key, "text": fact.text} for fact in sentence.facts]:
             cited = {"text": sentence.text, "facts": facts}
@@ -166,12 +166,12 @@ def with_sentence_facts(
 
 
 def signed_sentences(edition: Edition) -> list[dict[str, Any]]:
-    """Return the sentences stored with their facts in an edition; [] for an earlier release's."""
+    """Return the sentences stored with their evidence in an edition; [] for an older release's."""
     return [cited for paragraph in edition.paragraphs for cited in paragraph.get("cited", ())]
 
 
 def frozen_figures_of(edition: Edition) -> list[FrozenFigure]:
-    """Return the edition's figures, with the keys that their rows have today."""
+    """Return the edition's signed statistics, with the keys that their rows have today."""
     signed = [FrozenFigure(**figure) for figure in edition.figures]
     if not edition.key_offset:
         return signed
@@ -182,7 +182,7 @@ def frozen_figures_of(edition: Edition) -> list[FrozenFigure]:
 
 
 def find_drifts(edition: Edition) -> list[FigureDrift]:
-    """Return the frozen figures whose value has changed, counted in one pass."""
+    """Return the edition's signed statistics whose value has changed since."""
     figures = [figure for figure in frozen_figures_of(edition) if figure_of(figure.code)]
     period = Period(edition.first, edition.last)
     counted = chip_counts_of(
@@ -197,7 +197,10 @@ def find_drifts(edition: Edition) -> list[FigureDrift]:
 
 
 def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
-    """Return the rows added and removed or, if there are none, whether one was corrected."""
+    """Return the rows that a signed statistic has gained and lost since the edition.
+
+    If there are none, the result says whether a row was corrected.
+    """
     towns = edition.report.towns
     period = Period(edition.first, edition.last)
     definition = require_figure(figure.code)
@@ -222,7 +225,7 @@ def _as_signed(given: Contribution, measure: Measure, offset: int) -> Contributi
 
 
 def is_seal_intact(edition: Edition) -> bool:
-    """Whether the edition is still what was sealed."""
+    """Whether the edition's content still matches the hash stored when it was signed."""
     # An edition of an earlier release was sealed with the numbers that are now masked.
     return edition.seal == seal_of(edition) or edition.seal == seal_of(unsealed_copy(edition))
 
@@ -240,7 +243,7 @@ def dump_figures(figures: Iterable[FrozenFigure]) -> list[dict[str, Any]]:
 def changed_figures(
     before: Sequence[FrozenFigure], after: Sequence[FrozenFigure]
 ) -> Iterator[tuple[str, str, str, str]]:
-    """Yield (name, unit, old, new) for each figure that differs; "" where an edition lacks it."""
+    """Yield (name, unit, old, new) for each changed statistic; "" where an edition lacks it."""
     old, new = ({figure.code: figure for figure in figures} for figures in (before, after))
     for code, figure in (old | new).items():
         was, now = (side[code].value if code in side else "" for side in (old, new))

@@ -1,4 +1,4 @@
-"""Learn from a signed paper what its wordings count. The rows are left to each later text."""
+"""Learn from a signed paper which statistic each phrase means; filters are not remembered."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -26,10 +26,10 @@ from daibiao.text.prose.document import parse
 
 
 def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
-    """Remember, for later papers, which figure the clerk chose for each phrase of a signed text.
+    """Remember, for later papers, the statistic that the clerk chose for each signed phrase.
 
-    A phrase is forgotten instead if the unfiltered figure would not reproduce the clerk's choice in
-    this text: the filter then came from the clerk's own knowledge, and a wrong number would be
+    A phrase is forgotten instead if the unfiltered statistic would not reproduce the clerk's choice
+    in this text: the filter then came from the clerk's own knowledge, and a wrong number would be
     filled in.
     """
     if report.township is None or not document_of(report).links:
@@ -56,7 +56,7 @@ def learn_wordings(report: Report, draft: Draft, by: Author) -> None:
 
 
 def _choices(reader: PaperReader, links: Links) -> Iterator[tuple[int, int, str]]:
-    """Yield (start, end, figure code) for each value that the clerk linked individually.
+    """Yield (start, end, statistic code) for each value whose source the clerk chose singly.
 
     The code is "" for a calculation, a record's value, and a number that differs from its link.
     """
@@ -73,13 +73,13 @@ def _choices(reader: PaperReader, links: Links) -> Iterator[tuple[int, int, str]
 
 
 def _measure_for(phrase: str, code: str) -> str:
-    """Return the unfiltered figure code to remember for a phrase linked to `code`, or "".
+    """Return the unfiltered statistic's code to remember for a phrase linked to `code`, or "".
 
-    Some figures are themselves a part of another. 收集意见□条 behind 接待日 is linked to the
+    Some statistics are themselves a part of another. 收集意见□条 behind 接待日 is linked to the
     opinions of reception days, and by its own words counts all opinions.
     """
     measure = measure_of(code)
-    alone = "".join(one.best for one in name_figures(phrase.replace("□", "XX"))[:1])
+    alone = "".join(binding.best for binding in name_figures(phrase.replace("□", "XX"))[:1])
     is_subset = measure in SUBSETS and register_of(alone) == register_of(measure)
     of_occasions = {base_of(meant) for (_, whole), meant in OCCASIONS.items() if whole == alone}
     return alone if (is_subset and is_total(alone)) or measure in of_occasions else measure
@@ -88,7 +88,7 @@ def _measure_for(phrase: str, code: str) -> str:
 def _not_read_back(
     facts: ReportFacts, text: str, chosen: Mapping[int, str], measures: Mapping[str, str]
 ) -> Iterator[int]:
-    """Yield the offsets whose chosen figure would not be found again from `measures` alone."""
+    """Yield the offsets whose `chosen` statistic would not be found again from `measures` alone."""
     remembered = {phrase: {code: ChoiceSource.OWN} for phrase, code in measures.items() if code}
     town = replace(town_setting(facts.scope, facts.town_names, text), remembered=remembered)
     for binding in name_figures(text, town, {at: code for at, code in chosen.items() if code}):

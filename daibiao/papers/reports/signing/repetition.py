@@ -1,4 +1,4 @@
-"""Compare a paper with its source, the town's own of last year and those of other towns."""
+"""Measure how much a paper repeats its template, last year's paper and other towns' papers."""
 
 from dataclasses import dataclass
 
@@ -20,7 +20,10 @@ from daibiao.text.prose.document import parse
 
 @dataclass(frozen=True)
 class RepeatedShare:
-    """How much of a paper repeats `against`; no text, as other towns' papers are private."""
+    """The percentage of a paper that repeats the papers which the label `against` names.
+
+    It holds none of their text, as other towns' papers are private.
+    """
 
     against: str
     percent: int
@@ -45,7 +48,7 @@ def _texts(reports: QuerySet[Report]) -> list[str]:
 
 
 def _last_years_paper(report: Report) -> list[str]:
-    """Return [text] of last year's like report, or else of its uploaded template; or []."""
+    """Return [text] of last year's report of the same kind, or of its uploaded template; or []."""
     earlier = reports_until(report.place, report.year - 1).filter(year=report.year - 1)
     same = [paper for paper in earlier if paper.form == report.form]
     # A paper written from an uploaded one has no form; only its period tells its kind.

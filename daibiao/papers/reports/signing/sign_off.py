@@ -1,4 +1,4 @@
-"""Sign off a report: freeze its text, figures and remaining findings as an edition."""
+"""Sign off a report: freeze its text, statistics and remaining findings as an edition."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -67,7 +67,7 @@ class NotReady(Refused):
 
 
 class RecordsMoved(Refused):
-    """What the signer was shown is no longer what the records give."""
+    """The records have changed since the signer was shown the report."""
 
     def __init__(self, what: str) -> None:
         super().__init__(f"还不能定稿：打开这一页以后，{what}。请看过现在的内容再定稿。")
@@ -235,7 +235,7 @@ def _require_second_signer(report: Report, by: Author) -> None:
 
 
 def may_sign(signer: str, last_editor: str, required_signers: int) -> bool:
-    """Where the office asks for two people, whoever edited the text last cannot sign it."""
+    """Whether `signer` may sign; where two people are required, the last editor may not."""
     return required_signers <= 1 or signer != last_editor
 
 
@@ -286,12 +286,14 @@ def _authorship(review: PaperReview, by: Author) -> list[dict[str, str]]:
     """Return an entry for `findings` on how many sentences a model or person wrote or reviewed."""
     if not review.checked:
         return []
-    models = "、".join(dict.fromkeys(one.model for one in review.checked if one.model))
-    drafted = sum(bool(one.model) for one in review.checked)
+    models = "、".join(
+        dict.fromkeys(sentence.model for sentence in review.checked if sentence.model)
+    )
+    drafted = sum(bool(sentence.model) for sentence in review.checked)
     parts = [f"{drafted}句由{models}起草"] if drafted else []
-    if by_person := sum(one.is_by_person for one in review.checked):
+    if by_person := sum(sentence.is_by_person for sentence in review.checked):
         parts.append(f"{by_person}句由人写成或改过")
-    if read_again := sum(one.has_second_reading for one in review.checked):
+    if read_again := sum(sentence.has_second_reading for sentence in review.checked):
         parts.append(f"{read_again}句经大模型复核")
     return [{"message": "，".join(parts), "quote": "", "reason": "已对照依据通读", "by": by.name}]
 
@@ -311,9 +313,10 @@ def _accepted_caveats(
 
 
 def _typed_sources(report: Report, review: PaperReview, request: SignOff) -> dict[TypedNumber, str]:
-    """人工填报: each number that no register counts, and where it is from. Raises NoReason.
+    """Return the signer's stated source for each number that no register counts. Raises NoReason.
 
-    The reason for which its sentence is kept says that too. A number of a model's has no other.
+    The reason for dismissing the finding on a number's sentence serves as its source. For a number
+    that a model wrote, only that reason does.
     """
     kept = {identity: row.reason for identity, row in kept_of(report).items()}
     remarks = dict(zip(review.checked, review.noted, strict=False))

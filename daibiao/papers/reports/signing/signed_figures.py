@@ -1,4 +1,4 @@
-"""The figures of a town's signed reports as its registers count them at one moment."""
+"""Recount the statistics of a town's signed reports, to tell which ones a change has moved."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ CACHE_SIZE = 100
 
 @dataclass(frozen=True)
 class SignedFigure:
-    """A figure that the latest edition of the report named `report` froze at the value `signed`."""
+    """A statistic with the value (`signed`) that it has in the latest edition of `report`."""
 
     report: str
     period: Period
@@ -43,7 +43,7 @@ _counted: LruCache[SignedFigures] = LruCache(CACHE_SIZE)
 
 
 def count_signed(town: Township) -> SignedFigures:
-    """Return each signed figure's present value. Only tables that changed are read again."""
+    """Return the present value of each statistic in the town's signed reports; cached."""
     written = versions([town.pk])
     if written is None:
         return {}
@@ -67,19 +67,19 @@ def _load_signed(town: Township) -> list[SignedFigure]:
 
 def _count(town: Township, signed: list[SignedFigure], written: Versions) -> SignedFigures:
     values = {}
-    for period in dict.fromkeys(one.period for one in signed):
-        of_period = [one for one in signed if one.period == period]
-        codes = dict.fromkeys(one.code for one in of_period)
+    for period in dict.fromkeys(frozen.period for frozen in signed):
+        of_period = [frozen for frozen in signed if frozen.period == period]
+        codes = dict.fromkeys(frozen.code for frozen in of_period)
         figures = [figure for code in codes if (figure := figure_of(code))]
         (counts,) = count_periods(towns_of(town), [period], figures, written)
-        for one in of_period:
-            if one.code in counts:
-                values[one] = format_value(counts[one.code].value)
+        for signed_figure in of_period:
+            if signed_figure.code in counts:
+                values[signed_figure] = format_value(counts[signed_figure.code].value)
     return values
 
 
 def find_moved(before: SignedFigures, after: SignedFigures) -> dict[str, list[MovedFigure]]:
-    """Return, by the name of their report, the figures whose value differs between the two."""
+    """Return, by report name, the signed statistics whose value differs between two counts."""
     moved: dict[str, list[MovedFigure]] = {}
     for figure, now in after.items():
         if before.get(figure, now) != now:

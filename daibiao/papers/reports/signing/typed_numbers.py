@@ -16,9 +16,10 @@ _ARTICLES = frozenset({"一个", "一项", "一条", "一份"})
 
 @dataclass(frozen=True, eq=False)
 class TypedNumber:
-    """A number without a figure, with the words around it and its checked `sentence`, if any.
+    """A number that is not taken from the records, with the words `before` and `after` it.
 
-    `is_lent` means that it came with another office's text, so nobody here typed it.
+    `sentence` is its checked sentence, if any. `is_lent` means that the number came with another
+    office's text, so nobody here typed it.
     """
 
     place: OpenPlace
@@ -31,7 +32,10 @@ class TypedNumber:
 def numbers_needing_source(
     review: PaperReview, source: PaperSource | None = None
 ) -> list[TypedNumber]:
-    """Return the typed numbers that state a fact: not targets, rules or 一个 as an article."""
+    """Return the typed numbers whose source the signer must name.
+
+    Targets, rules, and "one" used as an article (一个) need none.
+    """
     if not review.loose:
         return []
     text = review.draft.text

@@ -1,1 +1,1 @@
-"""Find what a paper took from another and the town's records lack, and what can stand for it."""
+"""Find names and times that a paper copied from another paper and the town's records lack."""

@@ -64,7 +64,7 @@ class BorrowedWords:
 
     @property
     def key(self) -> str:
-        """The key that groups occurrences into one finding: the words, or 县 for 县人大."""
+        """The key that groups occurrences into one finding: the words, or a county's kind (县)."""
         return self.quote[0] if self.particular.kind is ParticularKind.COUNTY else self.quote
 
     @property
@@ -78,7 +78,7 @@ class BorrowedWords:
 class TownRecords:
     """Searches the text of the whole town's records, news items and settings in a period.
 
-    It uses the same facts as the check, so a confidential record changes no result.
+    It uses the same evidence as the check of numbers, so a confidential record changes no result.
     """
 
     def __init__(self, facts: ReportFacts) -> None:
@@ -89,7 +89,7 @@ class TownRecords:
         whole = ReportScope(self.scope.place, self.scope.period)
         facts = recent_facts(whole) if self.scope.register_slug else self._facts
         known = period_records(facts).records.index.facts
-        campaigns = (facts.words(one, "name") for one in facts.candidates("campaign"))
+        campaigns = (facts.words(campaign, "name") for campaign in facts.candidates("campaign"))
         standards = standards_for(self.scope.town) if self.scope.town else ()
         return [
             *(" ".join((fact.text, *fact.columns)) for fact in known if not fact.total),
@@ -104,7 +104,7 @@ class TownRecords:
 
     @cached_property
     def term(self) -> str:
-        """The town's congress on the cut-off day, such as 十九届; "" if none is recorded."""
+        """The congress's term of office on the cut-off day, such as 十九届; "" if not recorded."""
         return "".join(f"{in_chinese(term.number)}届" for term in current_term(self.scope))
 
     @property
@@ -130,7 +130,7 @@ class TownRecords:
         if particular.kind is ParticularKind.SITE and self._has_topic(words[0]):
             return ()
         if particular.kind is ParticularKind.TERM:
-            is_known = words[0] == self.term or any(f"第{words[0]}" in one for one in self._lines)
+            is_known = words[0] == self.term or any(f"第{words[0]}" in line for line in self._lines)
             return () if is_known else words
         return () if any(words[0] in line for line in self._lines) else words
 
@@ -168,11 +168,11 @@ def find_borrowed(
     lookup = _Lookup(draft, facts, writer)
     first: dict[str, BorrowedWords] = {}
     for sentence in sentences:
-        for one in lookup.in_sentence(sentence):
-            earlier = first.setdefault(one.key, one)
+        for borrowed in lookup.in_sentence(sentence):
+            earlier = first.setdefault(borrowed.key, borrowed)
             if sentence not in {earlier.sentence, *earlier.later}:
-                first[one.key] = replace(earlier, later=(*earlier.later, sentence))
-    return sorted(first.values(), key=lambda one: one.particular.start)
+                first[borrowed.key] = replace(earlier, later=(*earlier.later, sentence))
+    return sorted(first.values(), key=lambda found: found.particular.start)
 
 
 class _Lookup:
@@ -186,12 +186,13 @@ class _Lookup:
         self._today = facts.scope.signed_on or timezone.localdate()
 
     def in_sentence(self, sentence: DraftSentence) -> Iterator[BorrowedWords]:
-        """Yield the sentence's words that are outdated or not in the records, skipping chips.
+        """Yield the sentence's words that are outdated or not in the records.
 
-        Of two that overlap only the first is yielded, but a list may contain others.
+        Values filled in from the records are skipped. Of two spans that overlap only the first is
+        yielded, but a list may contain others.
         """
         text = self._draft.text[sentence.start : sentence.end]
-        chips = [(one.start, one.end) for one in self._draft.chips]
+        chips = [(chip.start, chip.end) for chip in self._draft.chips]
         taken = [*chips]
         for found, message in (
             *self._out_of_date(text, sentence),
@@ -241,9 +242,9 @@ class _Lookup:
                 )
 
     def _year_planned(self, sentence: DraftSentence) -> int:
-        """Return the year that the paper's plans are for: its own, or the next if it says 明年."""
+        """Return the year that a sentence on future work means: the reported one, or the next."""
         year, draft = self._scope.year, self._draft
-        plans = (one for one in sentences_of(draft) if self._layout.is_plan(one))
+        plans = (other for other in sentences_of(draft) if self._layout.is_plan(other))
         ahead = draft.text[next(plans).start : sentence.end]
         words = ["明年", "来年", "新的一年", "新一年", f"{year + 1}年"]
         words += ["今年"] if self._today.year > year else []

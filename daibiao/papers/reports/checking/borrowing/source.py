@@ -37,7 +37,7 @@ class PaperSource:
     def of_text(cls, text: str, *, is_borrowed: bool = False) -> PaperSource:
         text = tidy_text(text).text
         clauses, writer = frozenset(map(_digest, _clauses(text))), source_town_of(text) or ""
-        slots = [one for one in find_slots(text) if is_borrowed and not one.is_placeholder]
+        slots = [slot for slot in find_slots(text) if is_borrowed and not slot.is_placeholder]
         numbers = frozenset(_number_digest(text, slot.start, slot.end) for slot in slots)
         return cls(clauses, is_borrowed, writer, numbers=numbers)
 
@@ -50,7 +50,7 @@ class PaperSource:
         return asdict(self) | digests if self.clauses else {}
 
     def lent_number(self, text: str, start: int, end: int) -> bool:
-        """Whether the borrowed text has the number at `start:end`, after the same words."""
+        """Whether the copied source has the number `text[start:end]`, after the same words."""
         return _number_digest(text, start, end) in self.numbers
 
     def share_of(self, text: str) -> float:
@@ -64,7 +64,7 @@ class PaperSource:
 
 
 def prose_of(draft: Draft) -> str:
-    """Return the text without its tables, which repeat by their nature."""
+    """Return the draft's text without its tables, which repeat by their nature."""
     return "\n".join(p.text for p in draft.paragraphs if p.kind not in ROWS)
 
 

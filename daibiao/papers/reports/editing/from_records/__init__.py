@@ -1,1 +1,1 @@
-"""Start a built-in paper from the records, and suggest the cases and sentences that it lacks."""
+"""Generate a built-in kind of paper from the records, and suggest examples and sentences to add."""

@@ -1,4 +1,4 @@
-"""Offer fixes for a sentence copied from another paper: delete it, or use the town's records."""
+"""Suggest fixes for a sentence copied from another paper: delete it, or use the town's records."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -52,7 +52,7 @@ _OCCASION = lazy_re(
 
 @dataclass(frozen=True)
 class SentenceAlternative:
-    """One fix for a copied sentence: a button's `label`, its `words`, the resulting draft."""
+    """One fix for a copied sentence: a button's `label`, its `words`, and the new `draft`."""
 
     label: str
     words: str
@@ -221,7 +221,7 @@ def _own_sentence(
 
 
 def _without(draft: Draft, sentence: DraftSentence) -> Draft:
-    """Return the draft without a sentence. Its 二是 stays, or later items are renumbered."""
+    """Return the draft without a sentence; its item number (二是) stays, or later items move up."""
     paragraph, text = draft.paragraphs[sentence.paragraph], draft.text
     end = draft.starts[sentence.paragraph] + len(paragraph.text)
     if sentence.end - sentence.start == len(paragraph.text):

@@ -1,4 +1,4 @@
-"""选事例: rank the matters that a paper could tell, and store the ones that the clerk keeps."""
+"""Rank the opinions and suggestions that a report could use as examples, and store the choice."""
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
@@ -92,9 +92,10 @@ class TooManyCases(Refused):
 
 @dataclass(frozen=True)
 class OfferedCase:
-    """A record offered as an example, with its texts and its problem, action and result.
+    """A record suggested as a report's example; `story` is its problem, action and result.
 
-    One that `is_told` stands in the report already, and would leave it if it were not kept.
+    `sources` are the record's free texts. With `is_told` the report has it already, and loses it
+    unless the clerk keeps it.
     """
 
     record: CitableRecord
@@ -136,7 +137,7 @@ def takes_cases(report: Report) -> bool:
 
 
 def told_cases(report: Report, facts: ReportFacts) -> set[tuple[str, int]]:
-    """Return the addresses of the matters that the report tells as done."""
+    """Return (register, row id) of each record that the report presents as an achievement."""
     chips = (placed.chip for placed in draft_of_report(report).chips)
     return facts.cited_addresses(
         chip
@@ -146,9 +147,9 @@ def told_cases(report: Report, facts: ReportFacts) -> set[tuple[str, int]]:
 
 
 def likely_cases(facts: ReportFacts, told: Collection[tuple[str, int]] = ()) -> list[OfferedCase]:
-    """Return the records that could be examples, best first, varying the topic among equals.
+    """Return the records that could be a report's examples, best first, varying the topic.
 
-    Those with the addresses `told` come first.
+    Those already in the report, whose (register, row id) is in `told`, come first.
     """
     cases: dict[tuple[str, int], OfferedCase] = {}
     for kind in _patterns(facts.scope):

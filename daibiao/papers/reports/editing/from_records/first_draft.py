@@ -1,4 +1,4 @@
-"""Draft a built-in paper: settle its period and its record, then write it with its photographs."""
+"""Generate the first draft of a built-in kind of paper, with its period, event and photographs."""
 
 import re
 from collections.abc import Sequence
@@ -109,7 +109,7 @@ def draft_paper(
 
 
 def period_for(form: PaperOutline, scope: ReportScope) -> Period:
-    """Return the period asked for, unless the form always covers a half-year or a term."""
+    """Return the scope's period, unless this kind of paper always covers a half-year or a term."""
     last = scope.period.last
     if form.span == "half-year":
         return first_half(scope.year).until(last)
@@ -131,7 +131,7 @@ def news_body(draft: Draft) -> tuple[str, ...]:
 
 
 def deputy_named_in(line: str, town: Township) -> int | None:
-    """Return the key of the deputy whose 述职 a description asks for; None unless exactly one."""
+    """Return the id of the one deputy whose duty report (述职) `line` asks for, or None."""
     if "述职" not in line or "主席" in line or "主任" in line:
         return None
     people = Person.objects.filter(township=town).values_list("pk", "name")
@@ -182,7 +182,7 @@ def _event_scope(form: PaperOutline, scope: ReportScope) -> ReportScope:
 
 
 def events_for(form: PaperOutline, scope: ReportScope) -> list[EventChoice]:
-    """Return the events that such a paper can be about, by register, the latest first."""
+    """Return the events that this kind of paper can be about, by register, the latest first."""
     choices: dict[str, EventChoice] = {}
     for register in (REGISTERS[slug] for slug in form.books):
         rows = confirmed(register.slug, scope).order_by(f"-{register.day}", "-pk")

@@ -1,4 +1,4 @@
-"""Find what a draft omits: subjects, starred records, registers not kept and silent towns."""
+"""Find what a draft omits: topics, starred records, empty registers and towns without records."""
 
 from collections.abc import Collection
 
@@ -82,7 +82,7 @@ def _has_sentence_in(text: str, draft: Draft) -> bool:
 
 
 def unwritten_stars(draft: Draft, facts: ReportFacts) -> list[tuple[RecordNote, str]]:
-    """Return the notes of records marked for the report that the draft omits, each with why."""
+    """Return (note, reason) for each record that is starred for the report but not in the draft."""
     stars = [note for note in facts.notes.values() if note.is_starred]
     written = facts.cited_addresses(placed.chip for placed in draft.chips) if stars else set()
     return [
@@ -99,7 +99,7 @@ def _why_unwritten(note: RecordNote, facts: ReportFacts) -> str:
 
 
 def unknown_subjects(keys: list[str], facts: ReportFacts) -> list[str]:
-    """Return the topic keys whose main figures have neither records nor a number typed by hand."""
+    """Return the topic keys whose main statistics have neither records nor a hand-typed number."""
     codes_by_subject = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
     facts.count_figures(code for codes in codes_by_subject.values() for code in codes)
     return [

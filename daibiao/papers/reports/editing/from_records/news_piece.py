@@ -1,4 +1,4 @@
-"""Make the clerk's account of an event its news piece (简报), and keep the two in step."""
+"""Put the clerk's write-up of an event into its bulletin (简报), and keep the two in step."""
 
 from dataclasses import replace
 from difflib import SequenceMatcher
@@ -61,7 +61,7 @@ def take_in_account(*, report: Report, by: Author) -> bool:
     if note is None or not note.is_released:
         return False
     old = draft_of_report(report)
-    if not any(one.recipe is None and "。" in one.text for one in old.paragraphs):
+    if not any(paragraph.recipe is None and "。" in paragraph.text for paragraph in old.paragraphs):
         _write(report, old, with_account(old, cleared_account(note)), by)
     return True
 

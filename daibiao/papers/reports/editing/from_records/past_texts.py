@@ -1,4 +1,4 @@
-"""Read what an office wrote in earlier years: its reports, its goal and its practice."""
+"""Load an office's earlier reports, and find its stated goal and working practice in them."""
 
 from daibiao.papers.reports.drafts.draft import Draft
 from daibiao.papers.reports.export.templates import text_of_template
@@ -17,13 +17,16 @@ def uploaded_texts(scope: ReportScope) -> list[str]:
 
 
 def earlier_drafts(scope: ReportScope, last_year: int) -> list[Draft]:
-    """Return the texts of reports up to `last_year` with the same subject, newest first."""
+    """Return the drafts up to `last_year` on the same office, deputy or event, newest first."""
     reports = reports_until(scope.place, last_year).filter(book=scope.register_slug, row=scope.row)
     return [*map(draft_of_report, reports.defer(None)[:MAX_TEXTS])]
 
 
 def answers_in_past_reports(scope: ReportScope) -> dict[str, str]:
-    """Return {"year.goal": …, "year.practice": …} as far as the office's reports state them."""
+    """Return the goal and the working practice that the office's reports state, where found.
+
+    The keys are "year.goal" and "year.practice".
+    """
     # This year's drafts count too: last year's report may have been uploaded as one.
     texts = [*(draft.text for draft in earlier_drafts(scope, scope.year)), *uploaded_texts(scope)]
     finders = {"year.goal": goal_in, "year.practice": practice_in}

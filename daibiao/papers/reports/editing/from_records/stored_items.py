@@ -1,4 +1,4 @@
-"""Draw on the stored news items where no pattern can: a bulletin's text, a deed, a form's cell."""
+"""Quote stored news items in a bulletin or a deputy's report, or suggest them for a form's cell."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -34,7 +34,7 @@ def with_stored_items(form: PaperOutline, paper: DraftedPaper) -> DraftedPaper:
 
 
 def quoted_notes(form: PaperOutline, facts: ReportFacts) -> list[RecordNote]:
-    """Return the notes whose news items `with_stored_items` draws on."""
+    """Return the record notes whose approved news items a bulletin or a deputy's report quotes."""
     if form.slug == "deputy":
         notes = [*facts.items_on_deputy[:MAX_ITEMS_ON_A_DEPUTY]]
     else:
@@ -56,7 +56,7 @@ def _with_deeds(report: Draft, facts: ReportFacts) -> Draft:
     deeds = []
     for note in facts.items_on_deputy[:MAX_ITEMS_ON_A_DEPUTY]:
         sentences = SENTENCE.findall("".join(_prose(note, facts)))
-        first = next((n for n, one in enumerate(sentences) if facts.deputy_name in one), None)
+        first = next((n for n, words in enumerate(sentences) if facts.deputy_name in words), None)
         if first is not None:
             quoted = "".join(sentences[first : first + SENTENCES_OF_A_DEED])
             deeds.append(Paragraph(BODY, (f"信息稿里这样记载：“{quoted}”",)))
@@ -71,7 +71,7 @@ def _with_deeds(report: Draft, facts: ReportFacts) -> Draft:
 def sentences_that_may_answer(labels: Sequence[str], notes: Iterable[RecordNote]) -> list[str]:
     """Return the news sentences that best match a cell's headings, those with a number first."""
     words = key_words(" ".join(labels))
-    sentences = (one.strip() for note in notes for one in SENTENCE.findall(note.material))
+    sentences = (sentence.strip() for note in notes for sentence in SENTENCE.findall(note.material))
     ranks = {
         sentence: (-matches, not any(map(str.isdigit, sentence)))
         for sentence in sentences

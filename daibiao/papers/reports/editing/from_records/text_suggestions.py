@@ -1,4 +1,4 @@
-"""Suggest text to add to a draft: last year's wording, kept bulletins and unused sentences."""
+"""Suggest text to add to a draft: last year's wording, stored news items and unused sentences."""
 
 import re
 from collections.abc import Iterator

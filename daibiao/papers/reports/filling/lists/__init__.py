@@ -1,4 +1,4 @@
-"""A form's lists: a row for each record of a selection, and a link for each column.
+"""Fill the tables of a form that list records: a row for each record, a source for each column.
 
 `reading.py` proposes the `settings.py` of each list from its title and headings. `records.py`
 selects its rows among the `registers.py`, `columns.py` gives their cells, and `rows.py` writes them

@@ -1,4 +1,4 @@
-"""Work out the cells of a list: one chip for each record and link."""
+"""Compute the cells of a form's table of records, from each record and its column's source."""
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
@@ -105,17 +105,19 @@ class ListCells:
     def column(
         self, link: str, records: Sequence[ListedRecord], heading: str = ""
     ) -> list[CellPieces]:
-        """Return each record's cell in the heading's unit; an empty one where it is unknown."""
+        """Return each record's cell from source `link`, in the heading's unit; () if unknown."""
         if link.startswith(WHETHER):
             answers = zip(records, self._answers(link.removeprefix(WHETHER), records), strict=True)
-            return [(chip(row_code(one.key), words),) if words else () for one, words in answers]
+            return [
+                (chip(row_code(record.key), words),) if words else () for record, words in answers
+            ]
         if link.startswith(FIGURE):
             return self._counts(link.removeprefix(FIGURE), records, heading)
         texts = ((record, self._words(link, record, heading)) for record in records)
-        return [(chip(row_code(one.key), words),) if words else () for one, words in texts]
+        return [(chip(row_code(record.key), words),) if words else () for record, words in texts]
 
     def _answers(self, link: str, records: Sequence[ListedRecord]) -> Iterator[str]:
-        """Yield 是 for each record with a √ or a count above 0, else 否; "" where unknown."""
+        """Yield 是 (yes) for each record with a tick or a count above 0, else 否; "" if unknown."""
         cells = self.column(link, records)
         known = self.column(COLUMN + column_of_link(link), records) if TICK in link else cells
         for cell, value in zip(cells, known, strict=True):
@@ -142,11 +144,18 @@ class ListCells:
         return mask_id_numbers(words)
 
     def _counts(self, code: str, records: Sequence[ListedRecord], heading: str) -> list[CellPieces]:
-        codes = [code_for(one.owner, code) if figure_of(code) else "" for one in records]
-        wanted = [require_figure(one) for one in codes if one and one not in self._totals]
+        codes = [code_for(record.owner, code) if figure_of(code) else "" for record in records]
+        wanted = [
+            require_figure(record_code)
+            for record_code in codes
+            if record_code and record_code not in self._totals
+        ]
         for figures in batched(wanted, FIGURES_AT_ONCE, strict=False):
             self._totals |= totals_of(self.town, self.scope.period, figures)
-        return [_count_cell(self._totals[one], heading) if one else () for one in codes]
+        return [
+            _count_cell(self._totals[record_code], heading) if record_code else ()
+            for record_code in codes
+        ]
 
 
 def _sort_key(words: str) -> list[object]:
@@ -156,7 +165,7 @@ def _sort_key(words: str) -> list[object]:
 
 
 def _count_cell(total: FigureResult, heading: str) -> CellPieces:
-    """Return a figure's cell in the heading's unit; empty if it is unknown or a lower bound."""
+    """Return a statistic's cell in the heading's unit; empty if it is unknown or a lower bound."""
     if total.basis.is_partial or not isinstance(total.value, int | Decimal):
         return ()
     unit = total.figure.unit

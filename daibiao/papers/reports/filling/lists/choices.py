@@ -1,4 +1,4 @@
-"""What a page shows of a paper's lists, and the choices that a person makes there."""
+"""Show a paper's tables of records on its page, and change their filters, order and columns."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
@@ -71,7 +71,10 @@ class ColumnOffer:
 
 @dataclass(frozen=True)
 class ShownColumn:
-    """A list column on the page: its source's `name`, or `offers`; `notice` explains gaps."""
+    """A list's column on the page: its source's `name`, or suggested sources (`offers`).
+
+    `notice` says why some of its cells are empty.
+    """
 
     index: int
     heading: str
@@ -82,7 +85,7 @@ class ShownColumn:
 
 
 class ShownList:
-    """One list as a person may change it: what a row is, and what each column holds."""
+    """A form's table of records as its page shows it, with row filters and column sources."""
 
     def __init__(self, index: int, written: WrittenList, viewer: Author) -> None:
         self.index, self.written, self.settings = index, written, written.settings
@@ -123,14 +126,14 @@ class ShownList:
         """The conditions that can be added, under the headings of their columns."""
         taken = dict(self.conditions)
         groups = (
-            (heading, [one for one in choices if one[0] not in taken])
+            (heading, [choice for choice in choices if choice[0] not in taken])
             for heading, choices in _condition_choices(self.listed, self._scope)
         )
         return [group for group in groups if group[1]]
 
     @cached_property
     def columns(self) -> list[ShownColumn]:
-        """The columns that can be linked, from the left."""
+        """The columns that can be filled from the records, from the left."""
         columns = range(len(self.settings.links))
         return [self._column(at) for at in columns if self.settings.is_linkable(at)]
 
@@ -149,7 +152,7 @@ class ShownList:
         return dict(self.order_choices).get(self.settings.order) or self._name(self.settings.order)
 
     def offers_for(self, at: int) -> ShownColumn:
-        """Return column `at` as unlinked, with the sources that its heading suggests."""
+        """Return column `at` without a source, and with the sources that its heading suggests."""
         offers = (self.offer(link, at) for link in self._reader.offers(self.settings.headings[at]))
         return ShownColumn(at, self.settings.heading(at), OPEN, "", [*offers])
 
@@ -190,7 +193,7 @@ def lists_of(report: Report, viewer: Author) -> list[ShownList]:
 def open_place_at(
     report: Report, offset: int, viewer: Author
 ) -> tuple[ShownList | None, ShownColumn | None]:
-    """Return the list and the unlinked column of the blank at `offset`.
+    """Return the list and the column without a source that the blank at `offset` belongs to.
 
     The column is None if the list's rows are not confirmed yet; both are None for any other blank.
     """
@@ -198,7 +201,9 @@ def open_place_at(
     index = draft.paragraph_at(offset)
     at = draft.text.count("\t", draft.starts[index], offset)
     with suppress(TooManyRows):
-        for shown in (one for one in lists_of(report, viewer) if index in one.written.rows):
+        for shown in (
+            candidate for candidate in lists_of(report, viewer) if index in candidate.written.rows
+        ):
             if not shown.settings.is_settled:
                 return shown, None
             if at in shown.settings.open_columns:
@@ -211,12 +216,14 @@ def link_choices(reader: HeadingReader) -> list[tuple[str, list[Choice]]]:
     listed, columns = reader.listed, reader.columns
     owner = sample_owner(listed.subject_kind)
     counts = (
-        [FIGURE + one.code for one in figures_countable_for(owner)] if listed.has_counts else []
+        [FIGURE + figure.code for figure in figures_countable_for(owner)]
+        if listed.has_counts
+        else []
     )
     ticks = [
-        f"{TICK}{name}={one}"
+        f"{TICK}{name}={choice}"
         for name, column in columns.items()
-        for one in (*column.choices, *column.answers.values())
+        for choice in (*column.choices, *column.answers.values())
     ]
     groups = {
         "其他": [NOTHING, BY_HAND, SERIAL, TOWN],
@@ -298,11 +305,11 @@ def set_condition(condition: str, *, is_wanted: bool) -> Change:
 
     def change(settings: ListSettings, reader: HeadingReader, scope: ReportScope) -> ListSettings:
         offered = (
-            one for _, choices in _condition_choices(reader.listed, scope) for one in choices
+            choice for _, choices in _condition_choices(reader.listed, scope) for choice in choices
         )
         if settings.name_column is not None or (is_wanted and condition not in dict(offered)):
             raise ChoiceGone
-        others = tuple(one for one in settings.conditions.get(key, ()) if one != value)
+        others = tuple(other for other in settings.conditions.get(key, ()) if other != value)
         conditions = settings.conditions | {key: (*others, value) if is_wanted else others}
         return settings.changed(conditions={k: v for k, v in conditions.items() if v}, listed=())
 
@@ -310,7 +317,7 @@ def set_condition(condition: str, *, is_wanted: bool) -> Change:
 
 
 def set_order(link: str, *, is_descending: bool) -> Change:
-    """Return a change that sorts a list by `link`, or in the register's order if that is ""."""
+    """Return a change that sorts a list by the column source `link`; "" is the register's order."""
 
     def change(settings: ListSettings, reader: HeadingReader, _: ReportScope) -> ListSettings:
         if link and not (link.startswith((COLUMN, FIGURE)) and is_possible_link(link, reader)):
@@ -328,7 +335,7 @@ def confirm_rows(
 
 
 def choose_register(slug: str, by: Author) -> Change:
-    """Return a change that lists another register's records, and links the columns again."""
+    """Return a change that lists another register's records, and matches the headings again."""
 
     def change(settings: ListSettings, _: HeadingReader, scope: ReportScope) -> ListSettings:
         listed = listed_registers().get(slug)

@@ -1,4 +1,4 @@
-"""The columns that a list can show of a record, and their words."""
+"""The values of a record that a form's list can show as columns, and their text."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -51,7 +51,7 @@ class CellWording:
 
     @cached_property
     def cosponsored(self) -> Counter[int]:
-        """How many of the period's suggestions each person has signed as 附议代表."""
+        """How many of the period's suggestions each person has co-signed (附议), by person id."""
         town = replace(self.scope, register_slug="", row=None)
         suggestions = selected_rows(listed_registers()["suggestions"], {}, town)
         return Counter(filter(None, suggestions.values_list("cosponsors", flat=True)))
@@ -92,7 +92,7 @@ class ListColumn:
 
 @cache
 def columns_of(listed: ListedRegister) -> Mapping[str, ListColumn]:
-    """Return the columns by name. No identity number and no remark is among them."""
+    """Return a register's listable columns by name; never an identity number or a remark."""
     if listed.slug == EVENTS:
         return _event_columns()
     if listed.register is None:
@@ -156,13 +156,15 @@ def names_of(record: ListedRecord, listed: ListedRegister, words: str) -> Sequen
 def _register_columns(
     listed: ListedRegister, register: Register
 ) -> Iterator[tuple[str, ListColumn]]:
-    villages = [one for one in shown_columns(register) if one.kind is Kind.VILLAGE]
+    villages = [shown for shown in shown_columns(register) if shown.kind is Kind.VILLAGE]
     for column in shown_columns(register):
         is_masked = column.kind in _MASKED_KINDS
         if column.field.endswith("remark") or (column.restricted and not is_masked):
             continue
         taken = {
-            label for one in _FURTHER_COLUMNS.get(listed.slug, {}).values() for label in one.labels
+            label
+            for further in _FURTHER_COLUMNS.get(listed.slug, {}).values()
+            for label in further.labels
         }
         others = (*column.aliases, *wordings_of(listed.slug, column.field))
         others += _DAY_LABELS if column.field == register.day else ()
@@ -235,12 +237,12 @@ def _is_of_higher_congress(record: ListedRecord, _: CellWording) -> Cell:
 
 
 def _cosponsored(record: ListedRecord, showing: CellWording) -> Cell:
-    """Return how many suggestions a deputy co-signed; None if the office records no 附议代表."""
+    """Return how many suggestions a deputy co-signed; None if the office records no co-signers."""
     return showing.cosponsored[record.row.person_id] if showing.cosponsored else None
 
 
 def _has_day(name: str, record: ListedRecord, _: CellWording) -> Cell:
-    """Return 是 if the date `name` is recorded, else 否; None if only a later step is recorded."""
+    """Return 是 (yes) if the date `name` is recorded, else 否; None if only a later step is."""
     row = record.row
     is_unclear = name != "concluded_on" and (row.result_class or row.concluded_on)
     return "是" if getattr(row, name) else None if is_unclear else "否"

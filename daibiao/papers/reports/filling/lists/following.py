@@ -1,4 +1,4 @@
-"""Keep the lists of a stored paper equal to the records."""
+"""Keep a stored paper's tables of records up to date with the registers."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -46,8 +46,8 @@ def _written(report: Report, lists: Sequence[ListSettings]) -> tuple[Draft, list
     with snapshot():
         draft, written = write_lists(draft_of_report(report), lists, ReportScope.of_report(report))
     # A list whose headings were deleted keeps its settings, since an undo may bring them back.
-    new = {id(one.cells.settings): one.settings for one in written}
-    return draft, dump_lists(new.get(id(one), one) for one in lists)
+    new = {id(written_list.cells.settings): written_list.settings for written_list in written}
+    return draft, dump_lists(new.get(id(settings), settings) for settings in lists)
 
 
 @dataclass(frozen=True)
@@ -72,10 +72,10 @@ def find_list_drifts(report: Report) -> list[ListDrift]:
     stored = draft_of_report(report)
     today, written = write_lists(stored, load_lists(report.lists), ReportScope.of_report(report))
     drifts, start = [], 0
-    for one in written:
-        pages = one.settings.pages_in(stored, start)
-        old = _cells_by_record(stored, rows_of_pages(pages), one.settings)
-        new = _cells_by_record(today, one.rows, one.settings)
+    for table in written:
+        pages = table.settings.pages_in(stored, start)
+        old = _cells_by_record(stored, rows_of_pages(pages), table.settings)
+        new = _cells_by_record(today, table.rows, table.settings)
         header, start = pages[0].header, pages[-1].rows.stop
         if old != new:
             changed = sum(old[key] != new[key] for key in old.keys() & new.keys())

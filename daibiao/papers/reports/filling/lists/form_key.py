@@ -1,4 +1,4 @@
-"""Know a form again when it comes for another period."""
+"""Recognise a form that was filled before, when it arrives again for another period."""
 
 from hashlib import sha256
 

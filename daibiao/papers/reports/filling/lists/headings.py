@@ -1,4 +1,4 @@
-"""Say what a list's heading asks for: a link where every word is accounted for, else offers."""
+"""Match a table's column headings to record columns or statistics; if unclear, only suggest."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -103,11 +103,13 @@ class HeadingReader:
         return counts[0] if len(counts) == 1 else OPEN
 
     def offers(self, headings: Sequence[str]) -> list[str]:
-        """Return the links that the heading may mean, the likeliest first."""
+        """Return the column sources that the headings may mean, the likeliest first."""
         words = "".join(map(bare_label, headings)).replace("是否", "")
-        scores = {name: _likeness(words, one.labels) for name, one in self.columns.items()}
+        scores = {name: _likeness(words, column.labels) for name, column in self.columns.items()}
         is_question = "".join(headings[-1:]).startswith(_WHETHER)
-        asking = {name for name, one in self.columns.items() if one.labels[0].startswith(_WHETHER)}
+        asking = {
+            name for name, column in self.columns.items() if column.labels[0].startswith(_WHETHER)
+        }
         ranked = sorted(
             scores, key=lambda name: (is_question and name not in asking, -scores[name])
         )
@@ -126,7 +128,10 @@ class HeadingReader:
         return sample_owner(self.listed.subject_kind) if self.listed.has_counts else None
 
     def _column_called(self, words: str) -> str:
-        """建议类别 is the 类别 of a list of suggestions."""
+        """Return the name of the record column that the heading `words` asks for, or "".
+
+        The register's noun may come first: 建议类别 is the 类别 of a list of suggestions.
+        """
         bare = (words.removeprefix(noun) for noun in self.listed.nouns)
         days = (words.replace("时间", "日期"), words.replace("日期", "时间"))
         for wording in filter(None, dict.fromkeys([words, *bare, *days])):
@@ -148,7 +153,7 @@ class HeadingReader:
         return numbers[0] if len(numbers) == 1 else ""
 
     def _tick_as_in_a_title(self, words: str) -> str:
-        """Return the √ link of a yes/no column whose title filter has these words, or OPEN."""
+        """Return a source that ticks (√) the rows that `words` would select in a title, or OPEN."""
         for pattern, key, values in wordings_of_conditions(self.listed):
             answers = self.columns[key].answers if key in self.columns else {}
             if values[0] in answers and lazy_re(pattern).fullmatch(words):
@@ -156,7 +161,7 @@ class HeadingReader:
         return OPEN
 
     def _tick(self, upper: str, words: str, *, is_grouped: bool) -> str:
-        """Return the link of a column with a √ for one choice (A类 under 办理结果), or OPEN."""
+        """Return a source that ticks (√) the rows with one choice (A类 under 办理结果), or OPEN."""
         names = [upper] if upper else [*self.columns] if is_grouped else []
         fitting = [
             f"{TICK}{name}={choice}"
@@ -167,7 +172,7 @@ class HeadingReader:
         return fitting[0] if len(fitting) == 1 else OPEN
 
     def _answers(self, question: str) -> list[str]:
-        """Return the links that answer 是否……: by one of a column's choices, or by a count."""
+        """Return the column sources that answer a yes/no heading (是否…), by choice or count."""
         if not question.startswith(_WHETHER):
             return []
         words = question.removeprefix(_WHETHER).lstrip("为是")
@@ -183,7 +188,7 @@ class HeadingReader:
         return not character_pairs(bare_label(labels[-1])).isdisjoint(character_pairs(name))
 
     def _counts(self, headings: Sequence[str]) -> list[str]:
-        """Return the links of the counts that the headings name; several, if they may mean any."""
+        """Return a column source for each statistic that the headings may name."""
         if self._owner is None or kind_of(headings[-1]) is not CellKind.NUMBER:
             return []
         labels, time = split_time([*map(without_item_mark, headings)], self.frame)
@@ -212,7 +217,7 @@ class HeadingReader:
         return OF_A_DEPUTY.get(code, code) if is_deputy else code
 
     def _worded(self, heading: str) -> list[str]:
-        """Return the figure codes that `wordings.tsv` has for a heading, if their unit fits."""
+        """Return the statistic codes that `wordings.tsv` has for a heading, if their unit fits."""
         match = _WITH_UNIT.fullmatch(heading)
         links = figures_worded(self.listed.slug, match["words"]) if match else []
         unit = (match["bracketed"] or match["trailing"] or "") if match else ""
@@ -243,7 +248,10 @@ class HeadingReader:
 
 
 def _likeness(heading: str, labels: Sequence[str]) -> float:
-    """The share of characters in common with the nearest label, and a little for their number."""
+    """Return the share of characters that the heading has in common with the closest label.
+
+    A small bonus for their number breaks ties.
+    """
     shared = ((len({*heading} & {*label}), min(len(heading), len(label))) for label in labels)
     return max((size / length + size / 100 for size, length in shared if size > 1), default=0)
 

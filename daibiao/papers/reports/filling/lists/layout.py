@@ -1,4 +1,4 @@
-"""Read how a form lays a list out: over several pages, beside a label, and in which unit."""
+"""Detect a form table's layout: continuation pages, a merged side label, and its money unit."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -16,7 +16,7 @@ _MONEY_UNIT = lazy_re(r"单位\s*[：:][^：:]{0,12}?(万?元)")
 def continues(shape: ListShape, last_page: ListShape, text: str) -> bool:
     """Return whether a table is the next page of a list, and no list of its own.
 
-    It has the same headings, and no other title or line such as 单位：柳湾村 above it.
+    A next page has the same headings, and no other title or line such as 单位：柳湾村 above it.
     """
     if shape.is_typed or last_page.is_typed or shape.headings != last_page.headings:
         return False
@@ -28,7 +28,7 @@ def continues(shape: ListShape, last_page: ListShape, text: str) -> bool:
 
 
 def without_side_label(shape: ListShape, joins: Mapping[int, str]) -> tuple[ListShape, str]:
-    """Split off a label merged down a list's first column; return the empty-row shape and it.
+    """Return (the table as empty rows, its label) if a label is merged down its first column.
 
     Any other shape is returned as it is, with "". `joins` are the merged cells by their offsets.
     """
@@ -43,6 +43,6 @@ def without_side_label(shape: ListShape, joins: Mapping[int, str]) -> tuple[List
 
 
 def money_unit_above(lines: Sequence[str]) -> str:
-    """Return 万元 or 元 as the nearest of the lines above a table states it; "" if none does."""
+    """Return the money unit (万元 or 元) that the nearest line above a table states, or ""."""
     matches = (_MONEY_UNIT.search(line) for line in lines)
     return next((match[1] for match in matches if match), "")

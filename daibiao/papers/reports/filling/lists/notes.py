@@ -1,7 +1,7 @@
 """Find what the notes under a list say about its columns and its rows.
 
 A form may define its own classes, or ask for only some records. No note is understood, so what one
-speaks of is left for a person to settle.
+speaks of is left for a person to decide.
 """
 
 from collections.abc import Sequence
@@ -39,7 +39,7 @@ def note_below(text: str, offset: int) -> str:
 def with_note(settings: ListSettings, note: str) -> ListSettings:
     """Return the settings with what a form's footnote affects left for the clerk to confirm.
 
-    Columns that it defines are unlinked, and rows that it restricts become unconfirmed.
+    Columns that it defines lose their source, and rows that it restricts become unconfirmed.
     """
     clauses = _CLAUSE_END.split(note)
     links = tuple(
@@ -61,7 +61,10 @@ def note_on(settings: ListSettings, column: int) -> str:
 
 
 def _is_defined(headings: Sequence[str], clauses: Sequence[str]) -> bool:
-    """Return whether a clause says how the column is filled; 时间 there is any column of days."""
+    """Return whether one of a footnote's clauses says how to fill the column with these headings.
+
+    A clause on "time" (时间) covers any column of dates.
+    """
     label = bare_label("".join(headings[-1:]))
     day = _ANY_DAY.search(label)
     named = (one for one in clauses if label in one or (day and _DAYS_ALIKE.search(one)))

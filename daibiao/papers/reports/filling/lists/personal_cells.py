@@ -1,4 +1,4 @@
-"""Find what a paper's lists hold in the columns that a reader may not see in the register.
+"""Find the names and phone numbers in a paper's tables that the viewing user may not see.
 
 No pattern knows a telephone without an area code, or a resident who has a deputy's name. Their
 column does.
@@ -23,7 +23,7 @@ _TELEPHONE = lazy_re(r"\d[\d -]{3,}\d")
 
 
 def hidden_cells(report: Report, draft: Draft, reader: Reader) -> set[str]:
-    """Return the names and phones to mask for the reader, from list cells and their records."""
+    """Return the names and phone numbers in a report's lists that must be masked for this user."""
     found: set[str] = set()
     if reader.sees_everything:
         return found

@@ -1,4 +1,4 @@
-"""Find the lists of a form, and say what their rows and columns are."""
+"""Find the tables of a form that list records, and propose their register and column sources."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -79,9 +79,10 @@ class FoundList:
 
 @dataclass(frozen=True)
 class FormLists:
-    """A form's lists, and its `document` with their rows blanked, offsets kept.
+    """The tables of records `found` in a form, and its `document` with their rows blanked out.
 
-    The rest of the form is filled like any template, and does not have to read those rows.
+    Offsets are kept. The rest of the form is filled like any template, and does not have to read
+    those rows.
     """
 
     document: Document
@@ -146,9 +147,11 @@ class _ShapeReader:
         return next(self._of_spare_rows(side_label), None)
 
     def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:
-        """Return (reader, matching headings, is in the title) for each register, best first."""
+        """Return (HeadingReader, headings matched, named in the title) by register, best first."""
         ranked = []
-        for listed in (one for one in listed_registers().values() if one.slug != EVENTS):
+        for listed in (
+            register for register in listed_registers().values() if register.slug != EVENTS
+        ):
             reader = heading_reader(listed, self.scope, self.by, self.title)
             own = {*map(reader.own_link, self.shape.headings)} - {OPEN}
             named = max((len(noun) for noun in listed.nouns if noun in self.title), default=0)
@@ -156,7 +159,7 @@ class _ShapeReader:
             ranked.append(
                 ((len(own) + bool(named) + has_name, named), (reader, len(own), bool(named)))
             )
-        return [one for _, one in sorted(ranked, key=lambda pair: pair[0], reverse=True)]
+        return [entry for _, entry in sorted(ranked, key=lambda pair: pair[0], reverse=True)]
 
     def _of_spare_rows(self, side_label: str) -> Iterator[ListSettings]:
         """Yield the settings for a table of empty rows, filtered by its title and side label."""
@@ -190,7 +193,7 @@ class _ShapeReader:
     def _of_all_events(self, side_label: str) -> ListSettings:
         """Return unconfirmed settings that list events of all kinds.
 
-        In most forms, the 活动 of a deputies' home include its reception days.
+        In most forms, the activities (活动) of a deputies' home include its reception days.
         """
         reader = heading_reader(listed_registers()[EVENTS], self.scope, self.by, self.title)
         settings = self._settings(reader, side_label)
@@ -203,7 +206,7 @@ class _ShapeReader:
         return listed.slug == DEPUTIES and any(cell.is_of_relative for cell in own)
 
     def _headings_name(self, listed: ListedRegister, settings: ListSettings) -> bool:
-        """Return whether the headings tell the register; 姓名 and 性别 head any list of people."""
+        """Whether the headings identify the register; name and sex head any list of people."""
         asked = [link for link in settings.links if link not in {SERIAL, NOTHING}]
         own = [link for link in asked if link != OPEN and link not in _OF_ANY_PERSON]
         words = "".join(heading for column in self.shape.headings for heading in column)
@@ -213,7 +216,7 @@ class _ShapeReader:
         ranked = self._ranked()
         likely = [reader for reader, own, _ in ranked[:MAX_REGISTERS_TRIED] if own]
         counted = [reader for reader, *_ in ranked if reader.listed.has_counts]
-        for reader in {one.listed: one for one in (*likely, *counted)}.values():
+        for reader in {candidate.listed: candidate for candidate in (*likely, *counted)}.values():
             settings = self._settings(reader)
             for column in self._typed_columns(settings):
                 named = settings.with_link(column, NOTHING).changed(name_column=column)
@@ -255,9 +258,10 @@ class _ShapeReader:
         return 2 * sum(name in known for name in names) >= len(self.shape.rows)
 
     def _settings(self, reader: HeadingReader, side_label: str = "") -> ListSettings:
-        """Return the table's settings for one register; an unmatched column without blanks stays.
+        """Return the settings that fill the table from one register.
 
-        Such a column holds a formula or the form's own words.
+        An unmatched column without blanks is left alone: it holds a formula or the form's own
+        words.
         """
         links, rows = propose_links(reader, self.shape.headings), self.shape.rows
         links = (NOTHING, *links[1:]) if side_label else links
@@ -285,7 +289,7 @@ def _own_rows(shape: ListShape, draft: Draft, joins: Mapping[int, str]) -> Itera
     numbered = (row for row in shape.spare_below if any(cell.text.strip("_") for cell in row))
     for row in filter(None, (*(shape.rows if shape.is_typed else ()), *numbered, shape.total)):
         merged = _joins_in(row, joins)
-        spans = ((tidy.forth(one.start), tidy.forth(one.start + len(one.text))) for one in row)
+        spans = ((tidy.forth(cell.start), tidy.forth(cell.start + len(cell.text))) for cell in row)
         words = [tidy.text[start:end] for start, end in spans]
         if row is shape.total:  # Word shows 0 for the =SUM(ABOVE) of an empty list
             words = [BLANK if _ZERO.fullmatch(cell) else cell for cell in words]

@@ -27,7 +27,7 @@ Conditions = Mapping[str, Sequence[str]]
 class ListedRecord:
     """One record in a list; `key` is its primary key minus its town's.
 
-    `owner` is whom the figures in its row are counted for. For a deputy, `row` is a seat, and
+    `owner` is whom the statistics in its row are counted for. For a deputy, `row` is a seat, and
     `seats` are all that the person holds.
     """
 
@@ -47,10 +47,13 @@ class EventRow:
 def selected_rows(
     listed: ListedRegister, conditions: Conditions, scope: ReportScope
 ) -> QuerySet[Any]:
-    """Return the rows of the paper's period and subject that meet the conditions."""
+    """Return a register's rows that meet the conditions, within the scope's period and owner.
+
+    The owner is the deputy, group, home or session that the paper is about, if any.
+    """
     rows = listed.source.rows(scope.towns, scope.period).filter(listed.where(scope.period))
     if not listed.source.day and any(
-        one.name == "year" for one in rows.model._meta.concrete_fields
+        field.name == "year" for field in rows.model._meta.concrete_fields
     ):
         rows = rows.filter(year=scope.year)
     for key, values in conditions.items():
@@ -58,7 +61,7 @@ def selected_rows(
         selections = [*filter(None, map(column.select, values))] if column else []
         if not selections:
             return rows.none()
-        rows = rows.filter(reduce(or_, (one.where for one in selections))(scope.period))
+        rows = rows.filter(reduce(or_, (selection.where for selection in selections))(scope.period))
     if scope.subject and (own := rows_of_subject(listed.source, scope.subject)):
         rows = rows.filter(own(scope.period))
     if _is_of_a_homes_events(listed, scope):
@@ -67,7 +70,10 @@ def selected_rows(
 
 
 def follows_subject(listed: ListedRegister, scope: ReportScope) -> bool:
-    """Whether the rows can be narrowed to the paper's subject, if it has one."""
+    """Whether the register's rows can be limited to the deputy, group or home the paper is on.
+
+    True for a paper on the whole town.
+    """
     if scope.subject is None or _is_of_a_homes_events(listed, scope):
         return True
     return rows_of_subject(listed.source, scope.subject) is not None
@@ -84,9 +90,12 @@ def load_records(
     selected, register = selected_rows(listed, conditions, scope), listed.register
     if listed.slug == EVENTS:
         events = selected.select_related("home").order_by("held_on", "pk")[: MAX_LISTED_ROWS + 1]
-        return [ListedRecord(one.pk - town.pk, EventRow(one)) for one in events]
+        return [ListedRecord(event.pk - town.pk, EventRow(event)) for event in events]
     if register is None:
-        return [ListedRecord(one.pk - town.pk, one, one.name) for one in selected.order_by("pk")]
+        return [
+            ListedRecord(village.pk - town.pk, village, village.name)
+            for village in selected.order_by("pk")
+        ]
     rows = rows_of(register, town, None).filter(pk__in=selected.values("pk"))
     view = register.volume_view or register.past_view
     if listed.slug == DEPUTIES:
@@ -103,14 +112,16 @@ def load_records(
 def _deputies(seats: Iterable[Any], listed: ListedRegister, town: Township) -> list[ListedRecord]:
     """Return one record for each person, preferring the township seat, sorted by district."""
     by_person: dict[int, list[Any]] = {}
-    for seat in sorted(seats, key=lambda one: (one.level != Level.TOWNSHIP, one.pk)):
+    for seat in sorted(seats, key=lambda mandate: (mandate.level != Level.TOWNSHIP, mandate.pk)):
         by_person.setdefault(seat.person_id - town.pk, []).append(seat)
     kind = listed.subject_kind
     records = (
         ListedRecord(key, own[0], Subject(kind, key) if kind else None, tuple(own))
         for key, own in by_person.items()
     )
-    return sorted(records, key=lambda one: getattr(one.row.district, "number", MAX_LISTED_ROWS))
+    return sorted(
+        records, key=lambda record: getattr(record.row.district, "number", MAX_LISTED_ROWS)
+    )
 
 
 def bare_name(words: str) -> str:

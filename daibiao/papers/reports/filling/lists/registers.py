@@ -1,4 +1,4 @@
-"""What a form can list: every register, the town's villages, and events of several kinds."""
+"""The kinds of record that a form can list: every register, villages, and mixed events."""
 
 import csv
 from collections.abc import Mapping
@@ -51,7 +51,7 @@ class ListedRegister:
 
     @property
     def has_counts(self) -> bool:
-        """Whether figures can be counted for each of its rows."""
+        """Whether statistics can be counted for each of its rows, as for a deputy or a village."""
         return self.subject_kind is not None or self.slug == VILLAGES
 
     @property
@@ -83,7 +83,9 @@ class ListedRegister:
 @cache
 def listed_registers() -> dict[str, ListedRegister]:
     """Return all that a form can list, by slug: the registers, villages and mixed events."""
-    queries = {one.register.slug: one for one in QUERY_REGISTERS.values() if not one.part_name}
+    queries = {
+        query.register.slug: query for query in QUERY_REGISTERS.values() if not query.part_name
+    }
     listed = [_listed(register, queries.get(register.slug)) for register in REGISTERS]
     villages = require_figure("villages.total")
     listed.append(
@@ -99,7 +101,7 @@ def listed_registers() -> dict[str, ListedRegister]:
         day="held_on",
     )
     listed.append(ListedRegister(EVENTS, "各类活动合在一起", "一次活动、培训或接待日", events))
-    return {one.slug: one for one in listed}
+    return {register.slug: register for register in listed}
 
 
 def _events(townships: QuerySet[Township], period: Period) -> QuerySet[Event]:
@@ -113,7 +115,9 @@ def _listed(register: Register, query: QueryRegister | None) -> ListedRegister:
     row_name = f"一{query.unit[0]}{query.subject}" if query else f"{register.name}的一条记录"
     if query is None:
         stored = {field.name for field in register.model._meta.concrete_fields}
-        choices = (one.field for one in register.columns if one.kind in {Kind.CHOICE, Kind.YES_NO})
+        choices = (
+            column.field for column in register.columns if column.kind in {Kind.CHOICE, Kind.YES_NO}
+        )
         stock = require_figure("groups.count") if register.slug == "groups" else None
         query = QueryRegister(
             stock.source if stock else register_source(register),
@@ -134,7 +138,7 @@ def wordings_of(slug: str, column: str) -> list[str]:
 
 
 def figures_worded(slug: str, words: str) -> list[str]:
-    """Return the links of the figures that a list of this register heads with `words`."""
+    """Return the column sources of the statistics that the heading `words` means in a register."""
     rows = _wordings().items()
     return [link for (own, link), known in rows if own == slug and ":" in link and words in known]
 

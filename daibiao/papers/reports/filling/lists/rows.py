@@ -1,4 +1,4 @@
-"""Write the rows of a list into a draft. What a person typed into them stays with its record."""
+"""Write a table's rows from the records into a draft; typed cells stay with their record."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -42,7 +42,7 @@ Row = list[CellPieces]
 
 
 class OldRow(NamedTuple):
-    """A row's cells as they stand, its record, and its origin if the form prints the row."""
+    """A table row before it is rewritten; `origin` is its position in the file, if preprinted."""
 
     record: ListedRecord | None
     cells: Row
@@ -51,7 +51,7 @@ class OldRow(NamedTuple):
 
 @dataclass(frozen=True)
 class WrittenList:
-    """A list as written into a draft, with its `pages` and the `records` of its rows.
+    """A table of records as written into a draft, with its `pages` and its rows' `records`.
 
     `not_found` are the typed names that match no record, by row.
     """
@@ -77,9 +77,9 @@ class WrittenList:
 def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
     """Return the draft with the form's preprinted rows and totals put back under each header."""
     start = 0
-    for one in found:
-        for own_rows in one.own_rows:
-            if (header := find_header(draft, one.settings.header, start)) is not None:
+    for found_list in found:
+        for own_rows in found_list.own_rows:
+            if (header := find_header(draft, found_list.settings.header, start)) is not None:
                 start = header + 1
                 draft = draft.spliced(start, start, own_rows)
     return draft
@@ -88,7 +88,7 @@ def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
 def write_lists(
     draft: Draft, lists: Sequence[ListSettings], scope: ReportScope
 ) -> tuple[Draft, list[WrittenList]]:
-    """Return the draft with its lists by today's records, and each list that it still has.
+    """Return the draft with its tables of records up to date, and each such table it still has.
 
     A list whose records and settings have not changed since it was written is left as it is.
     Raises TooManyRows.
@@ -96,9 +96,9 @@ def write_lists(
     written, start = [], 0
     for settings in lists:
         if scope.town and (pages := settings.pages_in(draft, start)):
-            draft, one = _ListWriter(settings, scope, scope.town).write(draft, pages)
-            written.append(one)
-            start = one.pages[-1].rows.stop
+            draft, table = _ListWriter(settings, scope, scope.town).write(draft, pages)
+            written.append(table)
+            start = table.pages[-1].rows.stop
     return draft, written
 
 
@@ -117,7 +117,7 @@ class _ListWriter:
         pairs, not_found = (self._typed if settings.name_column is not None else self._selected)(
             old
         )
-        records = [one.record for one in pairs if one.record]
+        records = [row.record for row in pairs if row.record]
         listed = self.cells.in_order() if self._selects_rows else records
         fresh = self._fresh_cells(listed)
         paper = self.cells.scope.period, self.cells.scope.subject
@@ -126,9 +126,9 @@ class _ListWriter:
         ).hexdigest()
         if digest != settings.digest:
             rows = self._with_open_places([*self._merged(pairs, fresh)], pairs)
-            origins = [None] * (len(rows) - len(pairs)) + [one.origin for one in pairs]
+            origins = [None] * (len(rows) - len(pairs)) + [row.origin for row in pairs]
             draft, pages = self._with_rows(draft, pages, rows, origins)
-            codes = tuple(row_code(one.key) for one in listed) if self._selects_rows else ()
+            codes = tuple(row_code(record.key) for record in listed) if self._selects_rows else ()
             counted = (at for at, link in enumerate(settings.links) if link.startswith(FIGURE))
             settings = settings.changed(digest=digest, listed=codes, counted=tuple(counted))
         draft = with_totals(draft, pages, self.cells)
@@ -177,19 +177,19 @@ class _ListWriter:
         names = [cell_text(row[self.settings.name_column or 0]) for row in rows]
         records = [self.cells.by_name.get(bare_name(name)) for name in names]
         unknown = {
-            at: one for at, one in enumerate(names) if is_written((one,)) and not records[at]
+            at: name for at, name in enumerate(names) if is_written((name,)) and not records[at]
         }
         return [*map(OldRow, records, rows, (row.origin for row in old), strict=True)], unknown
 
     def _selected(self, old: Sequence[Paragraph]) -> tuple[list[OldRow], dict[int, str]]:
-        """Return the row of each undeleted record, then hand-added rows; and {}."""
+        """Return (rows, {}): a row for each record not deleted by hand, then hand-added rows."""
         present = {code: row for row in old if (code := code_of_row(row))}
         deleted = {*self.settings.listed} - present.keys() if present else set()
         records = self.cells.in_order() if self.settings.is_settled else []
-        kept = (one for one in records if row_code(one.key) not in deleted)
+        kept = (record for record in records if row_code(record.key) not in deleted)
         own = (OldRow(None, self._cells_of(row), row.origin) for row in old if not code_of_row(row))
         return [
-            *(OldRow(one, self._cells_of(present.get(row_code(one.key)))) for one in kept),
+            *(OldRow(record, self._cells_of(present.get(row_code(record.key)))) for record in kept),
             *(row for row in own if not is_spare_row([*map(cell_text, row.cells)])),
         ], {}
 
@@ -198,7 +198,7 @@ class _ListWriter:
             self.cells.column(link, records, self.settings.unit_words(at))
             for at, link in enumerate(self.settings.links)
         ]
-        return {one.key: [column[at] for column in columns] for at, one in enumerate(records)}
+        return {record.key: [column[at] for column in columns] for at, record in enumerate(records)}
 
     def _merged(self, pairs: Sequence[OldRow], fresh: dict[int, Row]) -> Iterator[Row]:
         for number, (record, old, _) in enumerate(pairs, 1):
@@ -223,7 +223,10 @@ class _ListWriter:
             yield row
 
     def _with_open_places(self, rows: list[Row], pairs: Sequence[OldRow]) -> list[Row]:
-        """Return the rows with a blank in each unlinked column, or one for an unconfirmed list."""
+        """Return the rows with a blank to prompt the clerk in each column that has no source.
+
+        A list whose rows are not confirmed gets a single blank in a new first row instead.
+        """
         links = self.settings.links
         if not self.settings.is_settled:
             first = next((at for at, link in enumerate(links) if link not in {SERIAL, NOTHING}), 0)

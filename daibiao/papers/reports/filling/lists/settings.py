@@ -1,4 +1,4 @@
-"""What a list of a form holds, as it is stored beside its paper."""
+"""The stored settings of a form's table of records: register, filters and column sources."""
 
 from collections.abc import Iterable
 from typing import Any, NamedTuple, Self
@@ -15,7 +15,7 @@ WHETHER = "whether:"  # before a TICK or a FIGURE, for 是 where that gives a ti
 
 
 class ListPage(NamedTuple):
-    """The paragraphs of a list's `header` on one page, and of its `rows` there."""
+    """One page of a table of records: the paragraph indexes of its `header` and its `rows`."""
 
     header: int
     rows: range
@@ -102,7 +102,7 @@ class ListSettings(BaseModel):
 
 
 def column_of_link(link: str) -> str:
-    """Return the name of the record's column that a link reads; "" if it reads none."""
+    """Return the name of the record column that a list column's source reads; "" if none."""
     link = link.removeprefix(WHETHER)
     return link.partition(":")[2].partition("=")[0] if link.startswith((COLUMN, TICK)) else ""
 

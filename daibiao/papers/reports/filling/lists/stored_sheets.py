@@ -1,6 +1,6 @@
-"""Write the text of a paper that an upgrade made from a stored Excel form.
+"""Build, on first opening, the text of a report that was migrated from a stored Excel form.
 
-A backup's files are restored after its migrations, so those could not read the workbook.
+A backup's files are restored after its migrations, so the migrations could not read the workbook.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -48,7 +48,7 @@ def read_stored_sheet(report: Report) -> None:
     draft = as_written(upload.document)
     alignment = Alignment(upload.text, draft.text)
     spans = {address: alignment.span(*span) for address, span in _cell_spans(package)}
-    filled = sorted(_fillings(report, spans, draft), key=lambda one: one[0], reverse=True)
+    filled = sorted(_fillings(report, spans, draft), key=lambda filling: filling[0], reverse=True)
     for (start, end), pieces in filled:
         draft = draft.changed(start, end, pieces)
     name = report.name
@@ -78,9 +78,9 @@ def _cell_spans(package: bytes) -> Iterator[tuple[Address, tuple[int, int]]]:
 def _fillings(
     report: Report, spans: Mapping[Address, tuple[int, int]], draft: Draft
 ) -> Iterator[tuple[tuple[int, int], Sequence[Piece]]]:
-    """Yield (span, pieces) for the town's name and each cell with a typed or linked number.
+    """Yield (span, content) for the town's name and each cell with a typed or counted number.
 
-    A typed number overrides a link, and a total that is not known stays a blank.
+    A typed number overrides the cell's statistic, and a total that is not known stays a blank.
     """
     typed = {(sheet, place): words for sheet, place, words in report.sheet_cells["typed"]}
     linked = {(sheet, place): code for sheet, place, code in report.sheet_cells["linked"]}

@@ -1,4 +1,4 @@
-"""Read the title of a list: which register it names, and which of its rows."""
+"""Parse the title of a form's table into filters on the records that it lists."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -70,7 +70,10 @@ def bare_title(title: str) -> str:
 
 
 def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> TitleReading:
-    """Parse a list's title into row filters, ignoring the paper's own place and subject `names`."""
+    """Parse a list's title into row filters, ignoring the `names` of the town, county and owner.
+
+    The last name is that of the deputy, group, home or session that the paper is about, or "".
+    """
     words = bare_title(title)
     for name in filter(None, names):
         words = words.replace(name, "　")
@@ -92,7 +95,10 @@ def read_title(title: str, listed: ListedRegister, names: Sequence[str]) -> Titl
 
 
 def measure_in_title(title: str, listed: ListedRegister) -> str:
-    """Return 接待群众人次 for 2026年各代表之家接待群众人次统计表."""
+    """Return the words of a table's title that say what is counted.
+
+    For 2026年各代表之家接待群众人次统计表 these are 接待群众人次.
+    """
     words = bare_title(title)
     for noun in sorted(listed.nouns, key=len, reverse=True):
         words = words.replace(noun, "　", 1)

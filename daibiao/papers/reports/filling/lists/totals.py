@@ -1,4 +1,4 @@
-"""Write the sums and rates of a list's 合计 rows."""
+"""Write the sums and rates in the total (合计) rows of a table of records."""
 
 from collections.abc import Sequence
 from decimal import Decimal
@@ -36,7 +36,7 @@ _OF_ALL_PAGES = "总"
 def with_totals(draft: Draft, pages: Sequence[ListPage], cells: ListCells) -> Draft:
     """Return the draft with the list's total rows recalculated; a typed total stays.
 
-    If several pages have a total, each sums its own page, unless it is called 总计.
+    If several pages have a total, each sums its own page, unless it is called a grand total (总计).
     """
     found = [(page, _total_of(page, draft, cells)) for page in pages]
     totals = [(page, index) for page, index in found if index is not None]
