@@ -1,1 +1,1 @@
-"""Make the requests to a chat model for a stored report, and take in its answers."""
+"""Build the requests to a chat model about a stored report, and process the model's replies."""

@@ -1,4 +1,4 @@
-"""Make and store the fact sheet of a paper."""
+"""Build and store a paper's fact sheet: the numbered totals and records a model writes from."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -58,7 +58,7 @@ _WITHOUT_PROSE = "table"
 
 
 class NoSheet(Refused):
-    """The paper has no sheet, or can have none."""
+    """The paper has no fact sheet (the numbered evidence for a chat model), or can have none."""
 
 
 def form_of(report: Report) -> PaperOutline | None:
@@ -74,7 +74,7 @@ def form_of(report: Report) -> PaperOutline | None:
 
 
 def has_fact_sheet(report: Report) -> bool:
-    """Return whether a fact sheet is stored for the report; if not, ［1］ cites no fact."""
+    """Return whether numbered evidence is stored for the report, so that ［1］ is a citation."""
     form, place = form_of(report), {"township": report.township_id, "county": report.county_id}
     sheets = FactSheet.objects.filter(**place, first__lte=report.last, last__gte=report.first)
     return form is not None and sheets.filter(form=form.slug, book=report.book).exists()
@@ -91,11 +91,12 @@ class HeldWords:
 
 @dataclass
 class CurrentFactSheet:
-    """A paper's facts as the records are now, with the citation numbers stored for them.
+    """The numbered list of totals and records (facts) from which a chat model writes a paper.
 
-    `stored` is unsaved until `make_sheet` has run. `also_chosen` are the keys of example records
-    sent this once, without storing the choice. `line` and `told` are the clerk's description of a
-    built-in paper and further requirements; a free-form paper has those in its `form`.
+    The facts are current; their citation numbers come from `stored`, which is unsaved until
+    `make_sheet` has run. `also_chosen` are the keys of example records sent this once, without
+    storing the choice. `line` and `told` are the clerk's description of a built-in paper and
+    further requirements; a free-form paper has those in its `form`.
     """
 
     form: PaperOutline
@@ -108,7 +109,10 @@ class CurrentFactSheet:
 
     @classmethod
     def of_paper(cls, form: PaperOutline, scope: ReportScope) -> CurrentFactSheet:
-        """Return the sheet for a kind of paper and a scope. Raises NoSheet, NoSuchRecord."""
+        """Return the fact sheet for a kind of paper, a town or county, and a period.
+
+        Raises NoSheet, NoSuchRecord.
+        """
         if form.slug == _WITHOUT_PROSE:
             raise NoSheet("统计表只有数字，不用请大模型起草。")
         paper = draft_paper(form, scope)
@@ -152,14 +156,16 @@ class CurrentFactSheet:
         return self._gate[1]
 
     def offers(self, *, with_others: bool = False) -> list[OfferedFact]:
-        """Return the facts that the sheet can list, in order, with those the clerk added."""
+        """Return the totals and records that may be listed, in order, with any the clerk added."""
         with_others |= any(entry.choice for entry in self.entries)
         return offers_for(self.form, self.paper.draft, self.book, with_others=with_others)
 
     def require_records(self) -> None:
         """Raise NoSheet if the period has nothing to write from; a roster alone is nothing."""
         facts = (offer.fact for offer in self.offers())
-        has_records = any(one.address or (one.total and not one.total.is_stock) for one in facts)
+        has_records = any(
+            fact.address or (fact.total and not fact.total.is_stock) for fact in facts
+        )
         if not (has_records or any(note.material for note in self.paper.facts.notes.values())):
             raise NoSheet("这段时间还没有记录，请先登记活动、放进信息稿，或者换一段时间。")
 
@@ -167,7 +173,7 @@ class CurrentFactSheet:
         return bool(self.stored.pk) and renumbered(self.entries, offers) == self.entries
 
     def numbered(self, offers: list[OfferedFact]) -> list[NumberedFact]:
-        """Return the facts to send to the model, numbered and with private words removed."""
+        """Return the totals and records to send to a model, numbered, without private words."""
         numbers = {entry.key: entry.number for entry in self.entries if entry.is_sent}
         sent = (offer for offer in offers if offer.fact.key in numbers)
         outgoing = self.outgoing
@@ -206,7 +212,7 @@ class CurrentFactSheet:
         return proposed
 
     def held_back(self, offers: list[OfferedFact], viewer: Author) -> list[HeldWords]:
-        """Return the words of the sheet's records that the request omits, each with why.
+        """Return the words of the selected records that are not sent to the model, with reasons.
 
         Names and the words of news items are listed only if the viewer may read the originals.
         """
@@ -222,13 +228,16 @@ class CurrentFactSheet:
                 names = (name for text in texts.values() for name in text.names if name.is_held)
                 if address in addresses:
                     held += (HeldWords(name.text, name.reason) for name in names)
-            for address, one in facts.notes.items():
-                if address in addresses and one.material and one.is_released:
-                    recorded = None if one.book == UNSORTED_NEWS else one
-                    held += (HeldWords(*two, recorded) for two in self.book.news_of(one).held_back)
-        request = "\n".join(one.fact.text for one in self.numbered(offers))
-        absent = (replace(one, words=_not_sent(one.words, request)) for one in held)
-        return [*{one.words: one for one in absent if one.words}.values()]
+            for address, record_note in facts.notes.items():
+                if address in addresses and record_note.material and record_note.is_released:
+                    recorded = None if record_note.book == UNSORTED_NEWS else record_note
+                    held += (
+                        HeldWords(*two, recorded)
+                        for two in self.book.news_of(record_note).held_back
+                    )
+        request = "\n".join(numbered.fact.text for numbered in self.numbered(offers))
+        absent = (replace(withheld, words=_not_sent(withheld.words, request)) for withheld in held)
+        return [*{withheld.words: withheld for withheld in absent if withheld.words}.values()]
 
     def opening_line(self, offers: list[OfferedFact]) -> str:
         """Return the clerk's description of the paper, or else the default for its kind."""
@@ -236,7 +245,7 @@ class CurrentFactSheet:
             return self.form.about
         if self.line:
             return self.line
-        unread = sum(len(one.material) for one in self._unread_news)  # the page has them ticked
+        unread = sum(len(item.material) for item in self._unread_news)  # the page has them ticked
         length = ParagraphLength(self.stored.length)
         return usual_line(self.form, length, self.numbered(offers), self.book, unread)
 
@@ -260,10 +269,10 @@ class CurrentFactSheet:
 
     @property
     def citable(self) -> dict[int, FactSheetEntry]:
-        """The entries that a text may cite, by number.
+        """The fact sheet's entries that a text may cite, by citation number.
 
-        Those that the clerk left out are omitted, or a citation would send them to the reviewing
-        model.
+        Entries that the clerk deselected are omitted, or a citation would send them to the
+        reviewing model.
         """
         return {entry.number: entry for entry in self.entries if entry.choice is not False}
 
@@ -278,10 +287,10 @@ class CurrentFactSheet:
     def _unread_news(self) -> list[RecordNote]:
         scope, notes = self.paper.facts.scope, self.paper.facts.notes
         own = (scope.register_slug, scope.row) if self.form.scope == "event" and scope.row else None
-        items = [one for address, one in notes.items() if own in {None, address}]
+        items = [item for address, item in notes.items() if own in {None, address}]
         if scope.register_slug == DEPUTY:
             items = self.paper.facts.items_on_deputy
-        return [one for one in items if one.material and not one.is_released]
+        return [item for item in items if item.material and not item.is_released]
 
 
 def _not_sent(words: str, request: str) -> str:
@@ -307,11 +316,11 @@ def make_sheet(
     ticked: Collection[str] | None = None,
     cases: Collection[str] | None = None,
 ) -> list[OfferedFact]:
-    """Number the current facts, store the numbers and return the facts. Raises NotAllowed.
+    """Number the paper's current totals and records for citing, store the numbers, return the list.
 
-    `ticked` are the keys of all facts that the clerk selected, or None to keep the selection.
-    `cases` are the marks of all selected example records; raises Refused if one has changed
-    meanwhile.
+    `ticked` are the keys of all entries that the clerk selected, or None to keep the selection.
+    `cases` are the checkbox values of all selected example records. Raises NotAllowed, or Refused
+    if an example has changed meanwhile.
     """
     stored = sheet.stored
     if stored.township_id is None:
@@ -347,7 +356,8 @@ def make_sheet(
 def describe_again(*, report: Report, line: str, requirement: str, by: Author) -> None:
     """Change the description and requirements that a model is given for the paper.
 
-    The facts keep their numbers and stay selected. Raises NotAllowed, Refused.
+    The totals and records to send keep their citation numbers and stay selected. Raises NotAllowed,
+    Refused.
     """
     report.must_be_written_by(by)
     old = CurrentFactSheet.of_report(report)
@@ -380,7 +390,7 @@ def _case_choices(
 @transaction.atomic
 def clear_news(*, sheet: CurrentFactSheet, keys: Collection[int], by: Author) -> None:
     """Record that the clerk has approved these news items for sending. Raises NotAllowed."""
-    waiting = {one.pk: one for one in sheet.uncleared_news(by)}
+    waiting = {item.pk: item for item in sheet.uncleared_news(by)}
     for key in keys:
         if key not in waiting:
             raise NotAllowed("这篇信息稿已经处理过，或者您的账号不能看。请刷新页面。")

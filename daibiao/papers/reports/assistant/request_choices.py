@@ -1,4 +1,4 @@
-"""What the request's page asks: which texts leave, and which of their words are masked."""
+"""List and save the clerk's choices for a model request: texts to send and words to mask."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
@@ -29,7 +29,7 @@ from daibiao.papers.reports.writing.sheet.selection import OfferedFact
 
 @dataclass(frozen=True)
 class ListedItem:
-    """A news item on the request page. `key` is its fact's, or "" until the clerk approves it."""
+    """A news item that the clerk may send to a model; its `key` is "" until it is approved."""
 
     note: RecordNote
     news: ClearedNews
@@ -49,9 +49,10 @@ class ListedItem:
 class RequestChoices:
     """What the clerk submitted on the page that prepares a request to a model.
 
-    `items`, `facts` and `cases` are the marks and keys of the checked boxes. Of the `listed_words`,
-    the `masked_words` were checked for masking; `more_words` were typed. `parts` maps the key of
-    each news item without a record to its part of the report.
+    `items`, `facts` and `cases` are the values of the checked boxes for news items, totals and
+    records, and example texts. Of the `listed_words`, the `masked_words` were checked for masking;
+    `more_words` were typed. `parts` maps the key of each news item without a record to its part of
+    the report.
     """
 
     line: str
@@ -69,7 +70,7 @@ class RequestChoices:
 def list_items(
     sheet: CurrentFactSheet, offers: Sequence[OfferedFact], viewer: Author
 ) -> list[ListedItem]:
-    """Return the news items for the request page, those not yet approved first.
+    """Return the news items that the clerk may send to a model, those not yet approved first.
 
     Unapproved items start out checked, unless they name a person in need.
     """
@@ -118,9 +119,9 @@ def save_choices(
     choices: RequestChoices,
     by: Author,
 ) -> None:
-    """Store all of the request page's choices, or none. Raises NotAllowed, Refused.
+    """Store what the clerk chose to send to a model and to mask, all or nothing.
 
-    `sheet` and `offers` are as the page showed them.
+    `sheet` and `offers` are as the page showed them. Raises NotAllowed, Refused.
     """
     report.must_be_written_by(by)
     items = list_items(sheet, offers, by)

@@ -1,4 +1,4 @@
-"""The one way in for text from a chat, Word or the clipboard: compare, preview, accept."""
+"""Compare text from a chat model, a Word file or the clipboard with a report, and merge it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -114,7 +114,7 @@ def remember_export(report: Report, word_file: bytes) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class TextOrigin:
-    """Context of a returned text: the paragraphs it replaces, its model, the request for it."""
+    """Where an incoming text belongs: the paragraphs it replaces, its model, the request for it."""
 
     part: range | None = None
     model: str = ""
@@ -122,9 +122,10 @@ class TextOrigin:
 
 
 def compare_file(report: Report, file: bytes, origin: TextOrigin) -> DraftComparison:
-    """Return the changes and comments in a file. Raises Refused.
+    """Return the changes and comments that an uploaded file makes to the report. Raises Refused.
 
-    An edited export is merged three ways, so the clerk's later edits stay. Any other file is text.
+    An edited export is merged three ways, so the clerk's later edits stay. Any other file is
+    compared like pasted text.
     """
     document, draft = parse_document(file), draft_of_report(report)
     if document.notice or document.lacks_text:  # what was not read would look deleted
@@ -151,7 +152,7 @@ def compare_file(report: Report, file: bytes, origin: TextOrigin) -> DraftCompar
 
 
 def _export_behind(returned: Sequence[str], report: Report) -> list[str] | None:
-    """Return the lines of the export that the whole file is an edited copy of, or None."""
+    """Return the lines of the earlier export that the returned file was edited from, or None."""
     exports: list[list[str]] = [export.lines for export in report.word_exports.all()] or [
         _as_exported(report)
     ]
@@ -233,14 +234,14 @@ def _unseen_edits(report: Report, words: str, origin: TextOrigin) -> set[int]:
 
 
 def has_own_words(report: Report) -> bool:
-    """Whether a person has written in the report, or it was begun from the office's own text."""
+    """Whether a person has written in the report, or it began from an uploaded text."""
     own = own_notes(draft_of_report(report), document_of(report).notes).values()
     is_renewed = (
         report.form not in BY_SLUG
         and not report.is_described
         and len(draft_of_report(report).paragraphs) > 1
     )
-    return is_renewed or any(one.is_by_person for one in own)
+    return is_renewed or any(note.is_by_person for note in own)
 
 
 def is_as_drafted(report: Report) -> bool:
@@ -270,7 +271,10 @@ def check_revisions(
     checked = check_draft(revised, notes, book, links=document_of(report).links)
     present = {sentence.identity for sentence in sentences_of(draft_of_report(report))}
     new = [sentence for sentence in checked if sentence.identity not in present]
-    return [[one for one in new if one.paragraph == index] for index in _new_indexes(revisions)]
+    return [
+        [sentence for sentence in new if sentence.paragraph == index]
+        for index in _new_indexes(revisions)
+    ]
 
 
 def _new_indexes(revisions: Sequence[RevisedParagraph]) -> list[int | None]:
@@ -285,11 +289,15 @@ def _new_indexes(revisions: Sequence[RevisedParagraph]) -> list[int | None]:
 def _revised(
     report: Report, revisions: Sequence[RevisedParagraph]
 ) -> tuple[Draft, list[MarginNote]]:
-    """Return the new draft, with the notes that say who wrote each sentence from which facts."""
+    """Return the revised draft, with notes on each sentence's author and source records."""
     draft, stored = draft_of_report(report), document_of(report).notes
     revised = with_edits_unmarked(apply_revisions(draft, revisions), draft)
     pairs = zip(_new_indexes(revisions), revisions, strict=True)
-    by_model = {index: one.change for index, one in pairs if one.change.model and index is not None}
+    by_model = {
+        index: revision.change
+        for index, revision in pairs
+        if revision.change.model and index is not None
+    }
     if by_model or has_sentences_by_model(report):
         revised = with_headings_below_parts(revised)
     if not by_model:

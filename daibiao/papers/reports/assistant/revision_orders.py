@@ -1,4 +1,4 @@
-"""Note what a model is to change in a report, and word that request under the sheet's rules."""
+"""Store an instruction for a model to revise a report, and build its privacy-filtered request."""
 
 from daibiao.core.registers.author import Author
 from daibiao.lib.id_numbers import mask_id_numbers
@@ -27,7 +27,7 @@ def last_order(report: Report) -> RevisionOrder | None:
 def place_order(*, report: Report, instruction: str, part: range | None, by: Author) -> str:
     """Store an instruction to revise the report, and return the request text for a model.
 
-    The fact sheet is brought up to date first. Raises NotAllowed, NoSheet.
+    The numbered list of totals and records is brought up to date first. Raises NotAllowed, NoSheet.
     """
     report.must_be_written_by(by)
     sheet, draft, earlier = (
@@ -51,7 +51,7 @@ def place_order(*, report: Report, instruction: str, part: range | None, by: Aut
 
 
 def request_text_of(report: Report, order: RevisionOrder) -> str:
-    """Rebuild the request text of a stored revision order. Raises OutdatedOrder, NoSheet."""
+    """Rebuild the request for a stored instruction to revise. Raises OutdatedOrder, NoSheet."""
     if not order.is_current(draft_of_report(report)):
         raise OutdatedOrder
     sheet = CurrentFactSheet.of_report(report)

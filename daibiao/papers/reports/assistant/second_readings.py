@@ -1,4 +1,4 @@
-"""请大模型复核 for a stored report: word the request, and take in the answer."""
+"""Have a chat model review a stored report (请大模型复核): build the request, store the reply."""
 
 from collections.abc import Sequence
 
@@ -66,8 +66,16 @@ def _sentences_to_read(
     if not report.form:
         return sentences
     own = own_notes(draft, notes)
-    asked = {one for one in sentences if one.identity in own or _has_open_number(one, reader)}
-    return [one for one in sentences if one in asked or (asked and reader.layout.is_heading(one))]
+    asked = {
+        sentence
+        for sentence in sentences
+        if sentence.identity in own or _has_open_number(sentence, reader)
+    }
+    return [
+        sentence
+        for sentence in sentences
+        if sentence in asked or (asked and reader.layout.is_heading(sentence))
+    ]
 
 
 def _has_open_number(sentence: DraftSentence, reader: PaperReader) -> bool:
@@ -86,7 +94,7 @@ def take_answer(
     by: Author,
     is_unattended: bool = False,
 ) -> list[str]:
-    """Store the links and remarks of a model's review, and fill the blanks that it links.
+    """Store a model's review of the report, and fill the blanks that it matched to records.
 
     Return messages: what was done, then what was not used. With `is_unattended` the latter are
     stored for the signer. Raises NotAllowed, UnusableAnswer, DraftConflict.

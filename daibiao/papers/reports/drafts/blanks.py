@@ -1,4 +1,4 @@
-"""What a paper's fields say of its template: its blanks, and the values that it had."""
+"""Recover a template from a filled paper: where its blanks were, and which values it had."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -30,9 +30,10 @@ NAME_FIGURES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateBlank:
-    """A blank that is `start:end` of the paper, and has these `words` there.
+    """A template's blank, located at `start:end` of the filled paper, where it now reads `words`.
 
-    In the template it is `mark`, at `in_template`. `chip` is the linked value among its words.
+    `mark` is the empty blank (XX) and `in_template` its span in the template. `chip` is the live
+    value among the words.
     """
 
     start: int
@@ -60,7 +61,7 @@ class TemplateBlank:
         return merge_text([before, self.chip, after])
 
     def filled_with(self, value: Chip | None) -> tuple[Piece, ...]:
-        """Return the value with the blank's measure word: 3件 for XX件. Nothing without a value."""
+        """Return `value` followed by the blank's measure word (3件 for XX件); () for None."""
         if value is None:
             return ()
         if not value.code:
@@ -85,7 +86,7 @@ class TemplateBlanks:
         self.paper, self._places = paper, places
         self.blanks: list[TemplateBlank] = []
         shift = 0
-        for blank in sorted(self._found(still_open), key=lambda one: (one.start, -one.end)):
+        for blank in sorted(self._found(still_open), key=lambda found: (found.start, -found.end)):
             if not self.blanks or self.blanks[-1].end <= blank.start:
                 at = blank.start + shift
                 self.blanks.append(replace(blank, in_template=(at, at + len(blank.mark))))
@@ -113,7 +114,7 @@ class TemplateBlanks:
                 start, end = min(start, touched[0].start), max(end, touched[-1].end)
             is_marked = MARKS.search(text, start, end) or MARKS.match(text, end)
             is_renewed = place.before and not (is_marked or _is_a_time(text, place))
-            is_name = any(one.chip.code in NAME_FIGURES for one in touched)
+            is_name = any(value.chip.code in NAME_FIGURES for value in touched)
             if (place.blank or is_renewed) and not is_name and "\n" not in text[start:end]:
                 mark = place.blank or blank_for(text, start, end, [place])
                 yield self._blank(start, end, mark, touched[0].chip if touched else None)
@@ -122,17 +123,19 @@ class TemplateBlanks:
             if not is_own and placed.start < placed.end:
                 mark = blank_for(text, placed.start, placed.end, self._places)
                 yield self._blank(placed.start, placed.end, mark, placed.chip)
-        for one in still_open:
-            if not (MARKS.match(text, one.end) or MARKS.match(text, one.start)):
-                yield self._blank(one.start, one.end, text[one.start : one.end], None)
+        for unfilled in still_open:
+            if not (MARKS.match(text, unfilled.end) or MARKS.match(text, unfilled.start)):
+                yield self._blank(
+                    unfilled.start, unfilled.end, text[unfilled.start : unfilled.end], None
+                )
 
     def _blank(self, start: int, end: int, mark: str, value: Chip | None) -> TemplateBlank:
-        own = [one for one in self._places if one.start < end and start < one.end]
+        own = [place for place in self._places if place.start < end and start < place.end]
         words = self.paper.text[start:end]
-        link = next((one.link for one in own if one.link), "")
+        link = next((place.link for place in own if place.link), "")
         if not (link or value) and _is_common(self.paper.text, start, end, mark):
             link = FOR_ALL
-        is_left = any(one.is_left for one in own)
+        is_left = any(place.is_left for place in own)
         return TemplateBlank(
             start=start, end=end, words=words, mark=mark, chip=value, link=link, is_left=is_left
         )
@@ -145,14 +148,14 @@ def _is_a_time(text: str, place: TemplatePlace) -> bool:
 
 
 def _is_common(text: str, start: int, end: int, mark: str) -> bool:
-    """Whether a filled blank is shared by all copies: the title's year or the number of a 届."""
+    """Whether a filled blank is the same in all copies: the title's year or a term's number."""
     is_in_title = "\t" not in text[:start] and "。" not in text[:start]
     is_year = is_in_title and text.startswith("年", end) and text[start:end].isdecimal()
     return text[start:end] != mark and (is_year or text.startswith("届", end))
 
 
 def places_filled(old: str, new: str) -> Iterator[TemplatePlace]:
-    """Yield the spans of a value `new` where the words that it replaces had a number or a blank."""
+    """Yield each span of `new` that replaced a number or blank of `old`, with what stood there."""
     for start, end, new_start, new_end in find_changes(old, new):
         before, now = old[start:end], MARKS.sub("", new[new_start:new_end])
         if _VALUE.fullmatch(before):
@@ -165,8 +168,10 @@ def places_filled(old: str, new: str) -> Iterator[TemplatePlace]:
 
 
 def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
-    """Return the blank to put back at `start:end`: the template's, or XX with its 多 or 余."""
-    there = [one.blank or one.before for one in places if one.start < end and start < one.end]
+    """Return the blank to put back at `start:end`: the template's, or XX with any 多 or 余."""
+    there = [
+        place.blank or place.before for place in places if place.start < end and start < place.end
+    ]
     if marks := [words for words in there if _MARK.fullmatch(words)]:
         return marks[0]
     about = next((sign for words in there for sign in words if sign in _ABOUT), "")
@@ -180,7 +185,7 @@ def remembered(start: int, words: str) -> list[TemplatePlace]:
 
 
 def earlier_words(text: str, start: int, end: int, places: Iterable[TemplatePlace]) -> str:
-    """Return `start:end` of the text with the template's numbers back in their places."""
+    """Return `start:end` of the text with the template's original numbers restored."""
     words, done = "", start
     for place in sorted(places):
         if place.before and done <= place.start and place.end <= end:

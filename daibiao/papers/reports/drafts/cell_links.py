@@ -1,4 +1,4 @@
-"""Carry the figures of a form's cells over to another issue of that form, filled or not."""
+"""Copy which statistic each cell of a form shows to another issue of that form, filled or not."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -14,14 +14,14 @@ CellKey = tuple[str, int, int]  # the label before it, its column, and how many 
 
 
 def linked_cells(draft: Draft) -> dict[CellKey, Chip]:
-    """Return the chip of each cell that is a linked number or a linked blank."""
+    """Return the live value (chip) of each number or blank cell that is tied to a statistic."""
     chips = {placed.start: placed.chip for placed in draft.chips}
     linked = ((key, chips.get(cell.start)) for key, cell in cells_by_key(draft.text))
     return {key: one for key, one in linked if one and (one.is_number or is_blank_cell(one.text))}
 
 
 def with_linked_cells(form: Document, links: Mapping[CellKey, Chip]) -> Document:
-    """Return the form with the figures of `links` on its cells; no word changes."""
+    """Return the form with its cells tied to the statistics in `links`; the text is unchanged."""
     edits = (
         Edit(cell.start, cell.start + len(cell.text), (replace(links[key], text=cell.text),))
         for key, cell in cells_by_key(form.draft.text)
@@ -31,7 +31,7 @@ def with_linked_cells(form: Document, links: Mapping[CellKey, Chip]) -> Document
 
 
 def cells_by_key(text: str) -> Iterator[tuple[CellKey, Cell]]:
-    """Yield each blank and number of the tables, with a key that filling does not change."""
+    """Yield each blank or number cell of the text's tables, with a key that survives filling."""
     seen, at = Counter[tuple[str, int]](), 0
     for line in text.split("\n"):
         label = ""

@@ -1,4 +1,4 @@
-"""The charts that a report may show; each bar is a figure, and so a chip like any other number."""
+"""The bar charts that a report may show. Each bar is a statistic that can be recounted."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -12,7 +12,7 @@ BAR = "bar"
 
 @dataclass(frozen=True, kw_only=True)
 class ReportChart:
-    """A bar chart. `bars` pairs each label with a figure code; all share one unit."""
+    """A bar chart. `bars` pairs each label with a statistic's code; all share one unit."""
 
     slug: str
     name: str
@@ -68,8 +68,10 @@ CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 
 def nonzero_bars(chart: ReportChart, context: ReportContext) -> list[tuple[str, str, str]]:
-    """Return (label, figure code, number) for each bar with a known value other than 0."""
-    inexact = {code for _, code in chart.bars if (one := context.values.get(code)) and one.unfilled}
+    """Return (label, statistic code, number) for each bar with a known value other than 0."""
+    inexact = {
+        code for _, code in chart.bars if (counted := context.values.get(code)) and counted.unfilled
+    }
     bars = [
         (name, code, number_of(code, "", context))
         for name, code in chart.bars

@@ -1,4 +1,4 @@
-"""Recount the chips of a draft."""
+"""Recount a draft's live values (chips) from the current records."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -30,7 +30,7 @@ STATED_PREFIX = "record.stated."
 
 @dataclass(frozen=True)
 class ChipChange:
-    """A linked value whose text a recount changed from `old` to `new`."""
+    """A live value (chip) whose text a recount changed from `old` to `new`."""
 
     code: str
     name: str
@@ -42,7 +42,7 @@ class ChipChange:
 
 @dataclass(frozen=True)
 class ShownChip:
-    """A chip with its current value (`now`), or None if the registers have none."""
+    """A live value (chip) in a draft, with what the records give `now` (None if nothing)."""
 
     placed: PlacedChip
     now: str | None
@@ -57,18 +57,18 @@ class ShownChip:
 
     @property
     def is_changed(self) -> bool:
-        """Whether the chip differs from its current value, or quotes a record that is gone."""
+        """Whether the text differs from the current value, or quotes a record that is gone."""
         chip = self.placed.chip
         return chip.cites_record if self.now is None else self.now != chip.text
 
     @property
     def change(self) -> str:
-        """What to tell the user if it `is_changed`."""
+        """The message that tells the user how the records now differ from the text."""
         return f"台账里现在是“{self.now}{self.unit}”" if self.now else "记录已作废或修改"
 
 
 def shown_chips(draft: Draft, context: ReportContext) -> Iterator[ShownChip]:
-    """Yield each chip of the draft with its current value and the measure word behind it."""
+    """Yield each live value (chip) of the draft with its recounted text and its measure word."""
     units = {slot.start: slot for slot in parse(draft.text).slots}
     for placed in draft.chips:
         slot = units.get(placed.start) or units.get(placed.start + placed.chip.is_quantity)  # 近300
@@ -82,9 +82,9 @@ def shown_chips(draft: Draft, context: ReportContext) -> Iterator[ShownChip]:
 
 
 def current_text(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:
-    """Return the chip's text by today's registers, or None if they have no value.
+    """Return what a live value (chip) should read by today's records; None if they have no value.
 
-    A true form of the figure, such as 近300 for 298, is returned as it stands.
+    A correctly rounded text, such as 近300 for 298, is returned as it stands.
     """
     if placed.chip.code == TOWN_FIGURE:
         return context.known.town
@@ -102,15 +102,19 @@ def current_text(draft: Draft, placed: PlacedChip, context: ReportContext) -> st
 
 
 def _column_sum(draft: Draft, total: PlacedChip, context: ReportContext) -> str | None:
-    """Return the current sum of the column above a total's chip; None if there is none."""
-    numbers = (one for one in draft.chips if one.chip.is_number and one.chip.code != COLUMN_SUM)
-    now = {one.start: current_text(draft, one, context) or one.chip.text for one in numbers}
+    """Return the current sum of the table column above the cell `total`; None if there is none."""
+    numbers = (
+        placed for placed in draft.chips if placed.chip.is_number and placed.chip.code != COLUMN_SUM
+    )
+    now = {
+        placed.start: current_text(draft, placed, context) or placed.chip.text for placed in numbers
+    }
     sums = (words for cell, words in column_sums(draft.text, now) if cell.start == total.start)
     return next(sums, "") or None
 
 
 def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
-    """Whether a chip in 万 or 亿 equals its figure unrounded, so that 3.031万 is no change."""
+    """Whether an amount written in 万 or 亿 equals its statistic unrounded, as 3.031万 may."""
     counted = context.values.get(stored.code)
     if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
         return False
@@ -118,7 +122,7 @@ def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
 
 
 def number_of(code: str, per: str, context: ReportContext) -> str | None:
-    """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
+    """Return a statistic as text: its list, or its number in units of `per` (万, 亿); else None."""
     if code in context.lists:
         return context.lists[code]
     counted = context.values.get(code)
@@ -128,7 +132,7 @@ def number_of(code: str, per: str, context: ReportContext) -> str | None:
 
 
 def _home_names(draft: Draft, placed: PlacedChip, context: ReportContext) -> str | None:
-    """Return the current names of the deputies' homes, as many as the chip listed.
+    """Return the current names of the deputies' homes, as many as `placed` lists.
 
     The town-level home is left out if the preceding words mention 机关 or 政府.
     """
@@ -141,8 +145,8 @@ def _home_names(draft: Draft, placed: PlacedChip, context: ReportContext) -> str
 
 
 def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[PlacedChip, str]]:
-    """Yield each numeric chip that differs from the current records, with its current text."""
-    for placed in (one for one in draft.chips if one.chip.is_quantity):
+    """Yield each live number (chip) that differs from the records, with its current text."""
+    for placed in (value for value in draft.chips if value.chip.is_quantity):
         now = current_text(draft, placed, context)
         if now not in {None, placed.chip.text}:
             yield placed, now or ""
@@ -151,11 +155,11 @@ def outdated_chips(draft: Draft, context: ReportContext) -> Iterator[tuple[Place
 def refresh_chips(
     draft: Draft, context: ReportContext, own: Sequence[range] = (), held: Collection[int] = ()
 ) -> tuple[Draft, tuple[ChipChange, ...]]:
-    """Return the draft with current numbers, dates and names in its chips, and the changes.
+    """Return the draft with its live numbers, dates and names (chips) updated, and the changes.
 
     Quoted wording is left alone: other words would not fit the sentence around it. In the spans
-    `own`, which a person or a model wrote, no text from a record changes, only numbers and figures.
-    The chips at the offsets `held` do not change.
+    `own`, which a person or a model wrote, no text from a record changes, only numbers and
+    statistics. The chips at the offsets `held` do not change.
     """
 
     def is_quoted_by_author(placed: PlacedChip) -> bool:
@@ -204,7 +208,7 @@ def _changes(
 
 
 def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
-    """Recount each chip that is not in `known`, so that a page cannot forge a value."""
+    """Return the draft with each live value not in `known` recounted, to prevent forgery."""
     before = {p.chip for p in known.chips}
     texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}
     paragraphs = [
@@ -217,7 +221,7 @@ def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
 def _verify_pieces(
     at: int, paragraph: Paragraph, current: dict[int, str | None]
 ) -> Iterator[Piece]:
-    """Yield the pieces with recounted chips; one without a value becomes a blank."""
+    """Yield a paragraph's content with its live values recounted; XX where there is no value."""
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
         if not isinstance(piece, Chip) or start not in current:

@@ -1,4 +1,4 @@
-"""Find and remove the marks, such as ［12］, by which a chat model's text cites numbered facts."""
+"""Find and remove the citations, such as ［12］, in a chat model's text."""
 
 from daibiao.lib.chat_replies import without_markup
 from daibiao.lib.lazy_regex import lazy_re
@@ -16,12 +16,12 @@ CITATION_MARK = lazy_re(
 
 
 def without_citations(text: str, *, unless_in: str = "") -> str:
-    """Return the text without marks such as ［29］, but for those that `unless_in` has too."""
+    """Return the text without citations such as ［29］, except those that `unless_in` also has."""
     return CITATION_MARK.sub(
         lambda mark: "" if mark[1] and mark[0] not in unless_in else mark[0], text
     )
 
 
 def without_marks(words: str) -> str:
-    """Return a line without markup, citation marks and review marks."""
+    """Return a line without markup, citations such as ［29］ and review marks such as 【待核】."""
     return MARKS.sub("", without_citations(without_markup(words)))

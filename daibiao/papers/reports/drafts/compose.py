@@ -1,7 +1,7 @@
-"""Renew a past report's text: fill each placeholder with a counted number, or mark it as open.
+"""Update a past report or fill a template: write in counted numbers, and flag what has none.
 
-Pure: the values come from outside, the template is tidied but its words stay as they are, nothing
-is added but numbers, names, the year, and the mark of what nobody has counted.
+Pure: the values come from outside. The template is tidied but its words stay as they are, and
+nothing is added but numbers, names, the year and review marks.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -66,7 +66,7 @@ from daibiao.text.prose.reported_year import SINGLE_YEAR, Basis, title_lines
 
 @dataclass(frozen=True)
 class UnfilledPlace:
-    """A place of the template that nothing could fill; `alternatives` might fit it."""
+    """A blank or number of the template that nothing could fill, with statistics that might fit."""
 
     start: int
     end: int
@@ -77,10 +77,11 @@ class UnfilledPlace:
 
 @dataclass(frozen=True)
 class RenewedText:
-    """A past report or template after updating, with its figures, open blanks and findings.
+    """A past report or template after updating, with its statistics, open blanks and findings.
 
     Their offsets, and those of the `edits` that were made, are in `template`, the tidied text.
-    `edited` leads back to it from the paper, and `tidied` from it to the text as it was given.
+    `edited` maps offsets from the updated paper back to `template`, and `tidied` from `template`
+    back to the text as it was given.
     """
 
     tidied: EditedDocument
@@ -122,12 +123,12 @@ class RenewedText:
 
 @dataclass(frozen=True, kw_only=True)
 class RenewalOptions:
-    """What to do to a text besides filling its blanks.
+    """Options for updating a past report or template, beyond filling its blanks.
 
     `renews` replaces written years and numbers too; None decides by the look of the text. With
-    `is_own_file`, no debris is cleaned out. `labelled` gives the edits of blanks that a label
-    explains, such as 性别. A paper that was written here has its own and the new one's `periods`,
-    and keeps the kinds of its paragraphs.
+    `is_own_file`, leftovers of copying are not removed. `labelled` gives the edits of blanks that a
+    label explains, such as 性别. For a paper written in this program, `periods` are its old and its
+    new period, and its paragraphs keep their kinds.
     """
 
     renews: bool | None = None
@@ -141,7 +142,7 @@ class RenewalOptions:
 
     @property
     def is_of_another_time(self) -> bool:
-        """Whether its events are past even within the same year, as last quarter's are."""
+        """Whether the old text covers another part of the year, such as the previous quarter."""
         return self.periods is not None and not is_same_part_of_year(*self.periods)
 
 
@@ -149,17 +150,17 @@ ANY_TEXT = RenewalOptions()
 
 
 def compose(given: Document, context: ReportContext, job: RenewalOptions = ANY_TEXT) -> RenewedText:
-    """Update a past report's numbers, names and years, and mark what needs review.
+    """Update a past report's numbers, names and years, and flag what needs review.
 
-    The chips and links of the `given` document are what users chose in it before.
+    Statistics that users chose for numbers of the `given` document are used again.
     """
     tidy = tidied(given)
     template, plain = tidy.text, Document(tidy.document.draft.without_chips())
     labelled = [*job.labelled(template)]
     taken = {at for edit in labelled for at in range(edit.start, edit.end)}
     numbers = _numbers_to_fill(tidy.document, context, job)
-    bindings = tuple(one for one in numbers if one.slot.start not in taken)
-    blanks = [one for one in find_name_blanks(template) if one.start not in taken]
+    bindings = tuple(binding for binding in numbers if binding.slot.start not in taken)
+    blanks = [blank for blank in find_name_blanks(template) if blank.start not in taken]
     chosen = [] if job.only_fills else [*_chosen_edits(tidy.document.draft, context, job)]
     edits = [
         *labelled,
@@ -188,7 +189,7 @@ def _chosen_edits(
 def _only_filled(
     plain: Document, values: Sequence[TextEdit], blanks: Sequence[NameBlank], context: ReportContext
 ) -> tuple[list[TextEdit], Iterable[Finding]]:
-    """Return the edits of the blanks and no others, and the findings on what is doubtful."""
+    """Return the edits that fill blanks and change nothing else, and the proofreading findings."""
     template = plain.draft.text
     edits = [*values, *blank_year_edits(template, blanks, context.year)]
     edits += [*_other_blanks(with_whole_days(template, blanks), edits)]
@@ -204,7 +205,10 @@ def _renewed(
     context: ReportContext,
     job: RenewalOptions,
 ) -> tuple[list[TextEdit], Iterable[Finding]]:
-    """Return all edits and the findings. `values` are the edits so far, and those of chips."""
+    """Return all edits that update a past report, and the proofreading findings.
+
+    `values` are the edits so far, and those among them that update periods and live values.
+    """
     template, (filled, chosen) = plain.draft.text, values
     pictures = [at for at, inset in plain.draft.insets if inset.key]
     debris = [] if job.is_own_file else find_debris(template, context.style)
@@ -252,7 +256,7 @@ def _renewed(
 
 
 def _paper(plain: Document, edits: Sequence[TextEdit], job: RenewalOptions) -> EditedDocument:
-    """Return the paper with the edits made, and a field where one replaced a value or a blank."""
+    """Return the document with the edits made, recording each value or blank that they replaced."""
     template = plain.draft.text
 
     def with_places(edit: Edit) -> Edit:
@@ -270,7 +274,7 @@ def _paper(plain: Document, edits: Sequence[TextEdit], job: RenewalOptions) -> E
 
 
 def _as_edit(edit: TextEdit) -> Edit:
-    """Return the edit with its value as a chip; a number's measure word stays outside."""
+    """Convert a text edit to a document edit, in which a counted value is live (a chip)."""
     code = edit.figure
     pieces: Sequence[Piece]
     if code is None or edit.is_open:
@@ -287,7 +291,9 @@ def _picture_marks(draft: Draft) -> Iterator[Edit]:
     for at, group in groupby(draft.insets, key=lambda placed: placed[0]):
         insets = [inset for _, inset in group]
         if any(inset.key for inset in insets):
-            yield Edit(at, at, [piece for one in insets for piece in (one, MARK * bool(one.key))])
+            yield Edit(
+                at, at, [piece for inset in insets for piece in (inset, MARK * bool(inset.key))]
+            )
 
 
 def _masked(text: str, edits: Iterable[TextEdit]) -> str:
@@ -299,7 +305,7 @@ def _masked(text: str, edits: Iterable[TextEdit]) -> str:
 
 
 def _with_column_sums(plain: Document, edits: list[TextEdit]) -> list[TextEdit]:
-    """Return the edits with each 合计 blank that is still open as the sum of its column."""
+    """Return the edits, with each blank total of a table filled with the sum of its column."""
     edited = EditedDocument(plain).then(map(_as_edit, edits))
     sums = {
         edited.back(cell.start, cell.end): words
@@ -313,7 +319,7 @@ def _with_column_sums(plain: Document, edits: list[TextEdit]) -> list[TextEdit]:
 
 
 def is_of_earlier_year(text: str, year: int) -> bool:
-    """Whether the paper's head names a year before this one as that of its work."""
+    """Whether the paper's title or opening says that it reports on a year before `year`."""
     document = parse(text)
     title = "".join(line.text for line in title_lines(document.lines)).partition("。")[0]
     named = SINGLE_YEAR.search(title)
@@ -322,14 +328,14 @@ def is_of_earlier_year(text: str, year: int) -> bool:
 
 
 def is_template(text: str) -> bool:
-    """Whether it has several blanks and fewer numbers, so that it is no past report."""
+    """Whether the text is a template, not a past report: several blanks, and fewer numbers."""
     slots = parse(text).slots
     blanks = sum(slot.is_placeholder for slot in slots)
     return blanks > max(1, len(slots) - blanks)
 
 
 def is_of_another_year(text: str, year: int) -> bool:
-    """Whether the paper reports on another year. One with blanks must say so in its head."""
+    """Whether the text reports on a year other than `year`; a text with blanks must state it."""
     document = parse(text)
     has_blanks = any(slot.is_placeholder for slot in document.slots)
     reported = document.reported_year(Basis.STATED) if has_blanks else document.reported_year()
@@ -339,7 +345,7 @@ def is_of_another_year(text: str, year: int) -> bool:
 def _numbers_to_fill(
     document: Document, context: ReportContext, job: RenewalOptions
 ) -> tuple[NumberBinding, ...]:
-    """Return the numbers and blanks to replace; only the blanks if the text is not renewed."""
+    """Return the numbers and blanks to replace; only the blanks if written numbers are to stay."""
     template = document.draft.text
     read = with_chosen_figures(document, context.figures_in(template))
     bindings = bindings_of(template, context, read)

@@ -43,7 +43,7 @@ def _pairs(earlier: list[str], later: list[str]) -> Iterator[tuple[Side, Side]]:
 
 
 def compared_words(earlier: str, later: str) -> tuple[list[ComparedText], list[ComparedText]]:
-    """Return both texts cut into the words that they share and those that only one has."""
+    """Return both texts split into runs, each flagged as shared or found on one side only."""
     matcher = SequenceMatcher(None, earlier, later, autojunk=False)
     if matcher.quick_ratio() < MIN_SIMILARITY:
         return [ComparedText(earlier, is_own=True)], [ComparedText(later, is_own=True)]

@@ -1,4 +1,4 @@
-"""A paper as it is stored: its text, and all that belongs to its values and paragraphs."""
+"""The stored form of a paper: its text, and the annotations on its values and paragraphs."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -23,11 +23,11 @@ type StoredScope = tuple[str, str]  # a subject and some months: `scopes/paragra
 
 @dataclass(frozen=True)
 class Document:
-    """A stored paper: its `draft` with links, template blanks, margin notes and scopes.
+    """A stored paper: its text (`draft`) and the annotations on its spans and paragraphs.
 
-    `fields` (links and blanks) are placed by offsets in the draft's text. `scopes` gives the
-    subject and months that a paragraph is limited to, by its index. `tree.py` stores each on its
-    own node.
+    `fields` are the spans that refer to a recorded value or were a template's blank, by offsets in
+    the text. `scopes` gives the deputy, group, home or session and the months that a paragraph is
+    limited to, by its index. `tree.py` stores each annotation on the node that it belongs to.
     """
 
     draft: Draft
@@ -46,7 +46,7 @@ class Document:
 
     @cached_property
     def links(self) -> dict[str, Link]:
-        """The links by the keys of their values."""
+        """Which recorded value each number of the text means, by the number's key."""
         return {one.key: one.link for one in self.linked_values}
 
     @property
@@ -56,46 +56,47 @@ class Document:
 
     @property
     def held_starts(self) -> frozenset[int]:
-        """The offsets of the chips that a recount must not change."""
+        """The offsets of the live values (chips) that a recount must not change."""
         return frozenset(one.start for one in self.places if one.is_held)
 
     def with_places(self, places: Iterable[TemplatePlace]) -> Document:
-        """Return a copy with its template positions replaced by these."""
+        """Return a copy with `places` as its record of the template's blanks and old values."""
         return replace(self, fields=(*dict.fromkeys(places), *self.linked_values))
 
     def with_links(self, values: Iterable[ValueLink]) -> Document:
         """Return a copy with these links added. A model's link never replaces the clerk's."""
-        new = {one.key: one for one in values}
-        links = merge_links(self.links, {key: one.link for key, one in new.items()})
+        new = {value.key: value for value in values}
+        links = merge_links(self.links, {key: value.link for key, value in new.items()})
         kept = [
-            one
-            for one in self.linked_values
-            if one.key not in new and not any(overlap(one, other) for other in new.values())
+            value
+            for value in self.linked_values
+            if value.key not in new and not any(overlap(value, other) for other in new.values())
         ]
-        added = (replace(one, link=links[key]) for key, one in new.items() if key in links)
+        added = (replace(value, link=links[key]) for key, value in new.items() if key in links)
         return replace(self, fields=(*self.places, *kept, *added))
 
     def with_text(self, draft: Draft, marked: Sequence[Field] = ()) -> Document:
-        """Return a copy with a new text, and its fields, notes, scopes and origins to match.
+        """Return a copy with a new text, and all annotations moved to their positions in it.
 
-        `marked` are the fields that the editor sent with that text. Known ones keep their stored
-        attributes and only move; others are added, such as one that an undo brought back. Fields
-        that the editor did not send are placed by comparing the two texts, and so are origins.
-        An edit whose spans are known needs no comparison: see `edits.py`.
+        `marked` are the annotated spans that the editor sent with that text. Known ones keep their
+        stored attributes and only move; others are added, such as one that an undo brought back.
+        Spans that the editor did not send are located by comparing the two texts, and so are the
+        paragraphs' positions in the original file. An edit whose spans are known needs no
+        comparison: see `edits.py`.
         """
         draft = with_origins(draft, self.draft)
-        known, sent = {one.id: one for one in self.fields}, {one.id for one in marked}
-        unmarked = [one for one in self.fields if one.id not in sent]
+        known, sent = {span.id: span for span in self.fields}, {span.id for span in marked}
+        unmarked = [span for span in self.fields if span.id not in sent]
         fields = follow_fields(unmarked, self.draft.text, draft.text)
         fields += (
-            replace(known[one.id], start=one.start, end=one.end)
-            for one in marked
-            if one.id in known
+            replace(known[span.id], start=span.start, end=span.end)
+            for span in marked
+            if span.id in known
         )
         brought = [
-            one
-            for one in marked
-            if one.id not in known and not any(_replaces(other, one) for other in fields)
+            span
+            for span in marked
+            if span.id not in known and not any(_replaces(other, span) for other in fields)
         ]
         moved = self._moved_paragraphs(draft) if self.notes or self.scopes else {}
         return Document(
@@ -106,8 +107,10 @@ class Document:
         )
 
     def _moved_paragraphs(self, draft: Draft) -> dict[int, int]:
-        """Return each paragraph's index in the draft; for a deleted one, that of its successor."""
-        old, new = ([one.text for one in text.paragraphs] for text in (self.draft, draft))
+        """Map each old paragraph index to that in `draft`; a deleted one gets its successor's."""
+        old, new = (
+            [paragraph.text for paragraph in text.paragraphs] for text in (self.draft, draft)
+        )
         pairs, indexes = align(old, new), {text: index for index, text in enumerate(new)}
         moved, following = {}, 0
         for index, text in enumerate(old):
@@ -116,7 +119,7 @@ class Document:
         return moved
 
     def _scopes_in(self, draft: Draft, moved: Mapping[int, int]) -> dict[int, StoredScope]:
-        """Return the scopes by paragraph of `draft`, each following its sentences or paragraph."""
+        """Return whom and which months each paragraph of `draft` is limited to, after the edit."""
         by_identity = {
             sentence.identity: self.scopes[sentence.paragraph]
             for sentence in sentences_of(self.draft)

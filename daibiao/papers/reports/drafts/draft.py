@@ -1,7 +1,7 @@
-"""The data model of a draft: paragraphs of text and chips (values linked to the records).
+"""The data model of a draft: paragraphs of text and chips (live values linked to the records).
 
-A chip is one counted number, or one list of names or days, and is never cut. Pictures, the numbers
-of notes and the signs of merged cells stand between the words and take none.
+A chip is one counted number, or one list of names or days, and is never cut. Pictures, footnote
+references and the signs of merged cells stand between the words and have no length.
 """
 
 from bisect import bisect_left, bisect_right
@@ -65,7 +65,7 @@ class CutsAChip(Refused):
 
 @dataclass(frozen=True)
 class Chip:
-    """A value in the text, linked to the figure or record `code`; shown in `per` (万, 亿)."""
+    """A live value in the text, tied to the statistic or record `code`; shown in `per` (万, 亿)."""
 
     code: str
     text: str
@@ -73,7 +73,7 @@ class Chip:
 
     @property
     def cites_record(self) -> bool:
-        """Whether the chip quotes a record (`facts/citations.py`) rather than a figure."""
+        """Whether the value quotes one record (`facts/citations.py`) rather than a statistic."""
         return self.code.startswith(RECORD_PREFIX)
 
     @property
@@ -82,15 +82,16 @@ class Chip:
 
     @property
     def is_quantity(self) -> bool:
-        """Whether it is a number, be it rounded or in words: 298, 近300, 两."""
+        """Whether the text is a number, even if rounded or in words: 298, 近300, 两."""
         return QUANTITY.fullmatch(self.text) is not None
 
 
 @dataclass(frozen=True)
 class DraftInset:
-    """A zero-length piece: a picture (`key`, `width` in mm) or, without a key, a footnote mark.
+    """An element of a paragraph that has no text: a picture, a footnote reference or a cell merge.
 
-    With `joins` it merges its empty cell with the neighbour to the "left" or "up".
+    A picture has a `key` and a `width` in mm. With `joins`, the element merges its empty cell with
+    the neighbour to the "left" or "up". With neither, it is a footnote reference.
     """
 
     key: str = ""
@@ -103,12 +104,15 @@ Piece = str | Chip | DraftInset
 
 
 def chip(code: str, text: str, per: str = "") -> Chip:
-    """Build a chip. A line break or tab would end its paragraph or cell, so it becomes a space."""
+    """Build a live value (chip), with a space for each line break or tab in its text."""
     return Chip(code, _CONTROL.sub("", _BREAKS.sub(" ", text)).strip(), per)
 
 
 def chip_and_unit(code: str, number_and_unit: str) -> tuple[Piece, ...]:
-    """Split 14场次 into a chip and its unit. For 2.5万元 the chip also records the 万."""
+    """Split a number with its unit (14场次) into a live value (chip) and plain text.
+
+    For 2.5万元 the chip also records the 万.
+    """
     match = _NUMBER.match(number_and_unit)
     if not match:
         return (number_and_unit,)
@@ -129,8 +133,8 @@ def piece_text(piece: Piece) -> str:
 class Paragraph:
     """One paragraph or table row of a draft; a generated one has its settings in `recipe`.
 
-    One that was read from a Word or Excel file has its `origin` there. A cell is found by its row's
-    origin and its column.
+    `origin` is its position in the Word or Excel file that it was read from. A cell is found by its
+    row's origin and its column.
     """
 
     kind: str
@@ -144,12 +148,12 @@ class Paragraph:
 
     @property
     def pictures(self) -> list[str]:
-        """The keys of its pictures."""
+        """The keys of the paragraph's pictures."""
         return [piece.key for piece in self.pieces if isinstance(piece, DraftInset) and piece.key]
 
     @property
     def is_pictured(self) -> bool:
-        """Whether it holds only pictures and review marks."""
+        """Whether the paragraph holds only pictures and review marks."""
         return bool(self.pictures) and not MARKS.sub("", self.text).strip()
 
     @property
@@ -160,7 +164,7 @@ class Paragraph:
 
 @dataclass(frozen=True)
 class PlacedChip:
-    """A chip with its offsets in the draft's text."""
+    """A live value (chip) with its offsets in the draft's text."""
 
     chip: Chip
     start: int
@@ -201,7 +205,7 @@ class Draft:
 
     @cached_property
     def insets(self) -> tuple[tuple[int, DraftInset], ...]:
-        """Each inset with its offset in the text."""
+        """Each picture, footnote reference and cell merge, with its offset in the text."""
         insets: list[tuple[int, DraftInset]] = []
         for at, paragraph in zip(self.starts, self.paragraphs, strict=True):
             for piece in paragraph.pieces:
@@ -223,7 +227,7 @@ class Draft:
         )
 
     def chips_over(self, start: int, end: int) -> list[PlacedChip]:
-        """Return the chips that share a character with the range, or hold it."""
+        """Return the live values (chips) that overlap or contain the range."""
         return [p for p in self._chips_near(start, end) if p.start < end and start < p.end]
 
     def _chips_near(self, start: int, end: int) -> tuple[PlacedChip, ...]:
@@ -231,7 +235,10 @@ class Draft:
         return self.chips[first : bisect_right(self.chips, end, key=lambda placed: placed.start)]
 
     def changed(self, start: int, end: int, pieces: Sequence[Piece]) -> Draft:
-        """Replace a range, keeping insets and dropping an emptied paragraph. Raises CutsAChip."""
+        """Return a copy with a range replaced by `pieces`. Raises CutsAChip.
+
+        Pictures and footnotes in the range stay, and an emptied paragraph is dropped.
+        """
         number = self.paragraph_at(start)
         paragraph, at = self.paragraphs[number], self.starts[number]
         if not at <= start <= end <= at + len(paragraph.text):
@@ -262,13 +269,13 @@ class Draft:
         return Draft(tuple(remaining))
 
     def _replace_pieces(self, number: int, pieces: Iterable[Piece]) -> Draft:
-        """Replace a paragraph's pieces; drop it if no text or picture is left."""
+        """Return a copy with new content in paragraph `number`, which is dropped if empty."""
         paragraph = replace(self.paragraphs[number], pieces=merge_text(pieces))
         replacement = (paragraph,) if paragraph.text.strip() or paragraph.pictures else ()
         return Draft((*self.paragraphs[:number], *replacement, *self.paragraphs[number + 1 :]))
 
     def with_words(self, text: str) -> Draft:
-        """Return a copy with the characters of an equally long `text`, keeping chips and insets."""
+        """Return a copy that reads as the equally long `text`, keeping live values and pictures."""
         paragraphs = []
         for start, paragraph in zip(self.starts, self.paragraphs, strict=True):
             pieces: list[Piece] = []
@@ -284,7 +291,7 @@ class Draft:
         return Draft(tuple(paragraphs))
 
     def without_chips(self) -> Draft:
-        """Return a copy in which each chip is plain words."""
+        """Return a copy in which each live value (chip) is plain text."""
 
         def plain(paragraph: Paragraph) -> Paragraph:
             pieces = (one.text if isinstance(one, Chip) else one for one in paragraph.pieces)
@@ -302,7 +309,10 @@ class Draft:
 
 
 def split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
-    """Return the pieces before, inside and after a range. Raises CutsAChip."""
+    """Split a paragraph's content into what is before, inside and after a range.
+
+    Raises CutsAChip if an end of the range lies inside a live value.
+    """
     parts: tuple[list[Piece], ...] = ([], [], [])
     at = 0
     for piece in pieces:

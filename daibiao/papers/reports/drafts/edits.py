@@ -1,4 +1,4 @@
-"""Replace spans of a document. Its fields, notes and origins move exactly, with no comparing."""
+"""Replace spans of a document, moving its annotations by exact offsets rather than by a diff."""
 
 from bisect import bisect_left
 from collections import deque
@@ -23,10 +23,12 @@ from daibiao.papers.reports.drafts.fields import Field
 
 @dataclass(frozen=True)
 class Edit:
-    """`pieces` take the place of `start:end`, and bring the `fields`, counted from their start.
+    """A replacement of the text at `start:end` by new content (`pieces`).
 
-    A line break in the span joins paragraphs, and one among the pieces splits a paragraph. Insets
-    in the span stay, behind the pieces. Those at its start are moved if the pieces name them.
+    `fields` are annotated spans to add, with offsets from the start of the new content. A line
+    break in the span joins paragraphs, and one among the pieces splits a paragraph. Pictures and
+    footnotes in the span stay, behind the pieces. Those at its start are moved if the pieces
+    include them.
     """
 
     start: int
@@ -44,7 +46,7 @@ class _Span(Protocol):
 
 @dataclass(frozen=True)
 class EditedDocument:
-    """A `document`, and what each batch of edits changed on the way to it."""
+    """An edited `document`, with the offset changes made by each batch of edits."""
 
     document: Document
     batches: tuple[Sequence[Change], ...] = ()
@@ -54,14 +56,14 @@ class EditedDocument:
         return self.document.draft.text
 
     def then(self, edits: Iterable[Edit]) -> EditedDocument:
-        """Return the result of a further batch. Raises CutsAChip."""
+        """Return the result of applying one more batch of edits. Raises CutsAChip."""
         made = without_overlaps(edits)
         changes = [*_changes_of(made)]
         document = _applied(self.document, made, changes) if made else self.document
         return EditedDocument(document, (*self.batches, changes))
 
     def back(self, start: int, end: int) -> tuple[int, int]:
-        """Return where a span stood before the first batch, with all that its words replaced."""
+        """Map a span to the text before all edits, widened to cover whatever it replaced."""
         for changes in self._reversed:
             start, end = follow_span(start, end, changes)
         return start, end
@@ -69,7 +71,10 @@ class EditedDocument:
     @cached_property
     def _reversed(self) -> list[list[Change]]:
         return [
-            [Change(one.new_start, one.new_end, one.start, one.end) for one in changes]
+            [
+                Change(change.new_start, change.new_end, change.start, change.end)
+                for change in changes
+            ]
             for changes in reversed(self.batches)
         ]
 
@@ -86,7 +91,7 @@ def apply_edits(document: Document, edits: Iterable[Edit]) -> Document:
 def without_overlaps[S: _Span](spans: Iterable[S]) -> list[S]:
     """Return the spans in order, without any that begins before an earlier or longer one ends."""
     kept: list[S] = []
-    for span in sorted(spans, key=lambda one: (one.start, -one.end)):
+    for span in sorted(spans, key=lambda item: (item.start, -item.end)):
         if not kept or kept[-1].end <= span.start:
             kept.append(span)
     return kept
@@ -112,13 +117,19 @@ def _applied(document: Document, edits: Sequence[Edit], changes: Sequence[Change
             fields.append(replace(field, start=start, end=end))
     for edit, change in zip(edits, changes, strict=True):
         at = change.new_start
-        fields += (replace(one, start=at + one.start, end=at + one.end) for one in edit.fields)
+        fields += (
+            replace(added, start=at + added.start, end=at + added.end) for added in edit.fields
+        )
     sources = [source for source, _ in lines]
     notes = (
         replace(note, paragraph=min(bisect_left(sources, note.paragraph), len(lines) - 1))
         for note in document.notes
     )
-    scopes = {at: document.scopes[one] for at, one in enumerate(sources) if one in document.scopes}
+    scopes = {
+        at: document.scopes[source]
+        for at, source in enumerate(sources)
+        if source in document.scopes
+    }
     return Document(draft, tuple(dict.fromkeys(fields)), tuple(notes), scopes)
 
 
@@ -138,8 +149,8 @@ def _edited_paragraphs(draft: Draft, edits: Sequence[Edit]) -> Iterator[tuple[in
 def _edited_block(
     draft: Draft, first: int, last: int, edits: Sequence[Edit]
 ) -> Iterator[tuple[int, Paragraph]]:
-    """Yield what the edits make of the paragraphs `first` to `last`, whose breaks they all span."""
-    rest = [piece for one in draft.paragraphs[first : last + 1] for piece in ("\n", *one.pieces)][
+    """Yield (old index, new paragraph) for paragraphs `first` to `last`, which the edits join."""
+    rest = [piece for old in draft.paragraphs[first : last + 1] for piece in ("\n", *old.pieces)][
         1:
     ]
     done = draft.starts[first]
@@ -169,12 +180,12 @@ def _edited_block(
 
 
 def _split_off(paragraph: Paragraph, offset: int) -> Paragraph:
-    """Return a later part of a paragraph, which began at `offset` of the whole."""
+    """Return a split paragraph's later part, with its position in the file moved by `offset`."""
     origin = paragraph.origin if offset else None
     moved = origin and origin._replace(offset=origin.offset + offset)
     return replace(paragraph, recipe=None, origin=moved)
 
 
 def is_empty(pieces: Iterable[Piece]) -> bool:
-    """Return whether the pieces are nothing but white space."""
+    """Return whether a paragraph's content is nothing but white space."""
     return all(isinstance(piece, str) and not piece.strip() for piece in pieces)

@@ -1,4 +1,4 @@
-"""Fields: stretches of a paper's text that hold more than their words, and follow its edits."""
+"""Annotated spans of a paper's text (former blanks, links to records), which move with edits."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -38,7 +38,10 @@ class TemplatePlace:
 
 @dataclass(frozen=True)
 class ValueLink:
-    """A value's span with its `link` to the records, valid while the value has this `key`."""
+    """A span of the text with a `link` to the recorded value that it means.
+
+    The link is valid while the value in the text has this `key`.
+    """
 
     start: int
     end: int
@@ -47,7 +50,7 @@ class ValueLink:
     id: str = field(default="", compare=False)
 
     def outlasts(self, words: str) -> bool:
-        """Return whether the link is kept when its value is replaced by `words`: unless empty."""
+        """Return whether the link is kept when its text is replaced by `words`: unless empty."""
         return bool(words)
 
 
@@ -64,15 +67,15 @@ def follow_fields[F: Field](fields: Sequence[F], old: str, new: str) -> list[F]:
         return [*fields]
     starts_after, followed, edited = _unique_sentences(new), [], []
     starts_before = _unique_sentences(old)
-    for one in fields:
-        start = max(old.rfind("。", 0, one.start), old.rfind("\n", 0, one.start)) + 1
+    for span in fields:
+        start = max(old.rfind("。", 0, span.start), old.rfind("\n", 0, span.start)) + 1
         sentence = match[0] if (match := _SENTENCE.match(old, start)) else ""
-        is_inside = one.end <= start + len(sentence)
+        is_inside = span.end <= start + len(sentence)
         if is_inside and sentence in starts_before and sentence in starts_after:
             shift = starts_after[sentence] - start
-            followed.append(replace(one, start=one.start + shift, end=one.end + shift))
+            followed.append(replace(span, start=span.start + shift, end=span.end + shift))
         else:
-            edited.append(one)
+            edited.append(span)
     return [*followed, *_follow_words(edited, old, new)]
 
 
@@ -85,8 +88,8 @@ def _unique_sentences(text: str) -> dict[str, int]:
 
 def _follow_words[F: Field](fields: Sequence[F], old: str, new: str) -> Iterator[F]:
     changes = [*find_text_changes(old, new)] if fields else []
-    for one in fields:
-        start, end = follow_span(one.start, one.end, changes)
+    for span in fields:
+        start, end = follow_span(span.start, span.end, changes)
         words = new[start:end]
-        if words == old[one.start : one.end] or (words and one.outlasts(words)):
-            yield replace(one, start=start, end=end)
+        if words == old[span.start : span.end] or (words and span.outlasts(words)):
+            yield replace(span, start=start, end=end)

@@ -1,4 +1,4 @@
-"""A proofreading finding within a draft: its location, identity and dismissal."""
+"""Locate a proofreading finding in a draft, and give it a stable key by which it is dismissed."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -36,7 +36,10 @@ def remark_of(
     dismissed: Collection[str],
     fixes: tuple[Draft | None, Draft | None],
 ) -> DraftFinding:
-    """Locate and identify a finding in the draft. `fixes` is (mended draft, unmarked draft)."""
+    """Return the finding with its paragraph, its stable key and whether it was dismissed.
+
+    `fixes` is (the draft after the one-click fix, the draft without the "last year's" mark).
+    """
     identity = identity_of(draft, finding)
     if identity not in dismissed and finding.level != "error" and finding.kind != BORROWED:
         identity = _identity_without_numbers(draft, finding)

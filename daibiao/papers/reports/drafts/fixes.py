@@ -67,7 +67,7 @@ def _delete_with_caption(draft: Draft, finding: Finding) -> Draft:
 
 
 def remove_marks(draft: Draft, finding: Finding) -> Draft | None:
-    """Return the draft without the finding's last-year marks, or None if it has none."""
+    """Return the draft without the finding's "last year's" review marks; None if it has none."""
     if finding.kind != KIND:
         return None
     start = draft.text.rfind(MARK, finding.start, finding.end)
@@ -80,7 +80,7 @@ def remove_marks(draft: Draft, finding: Finding) -> Draft | None:
 
 
 def _with_chips(replacement: str, chips: Sequence[Chip]) -> Iterator[Piece]:
-    """Yield the replacement with the chips restored. Raises CutsAChip if one is missing."""
+    """Yield the replacement text with these live values in it. Raises CutsAChip if it lacks one."""
     if not replacement:
         return
     at = 0
@@ -95,7 +95,7 @@ def _with_chips(replacement: str, chips: Sequence[Chip]) -> Iterator[Piece]:
 
 
 def explain_mark(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
-    """Return the marked words at the end of `before` and a message, or None if unrecognised."""
+    """Return the words that a 【待核】 review mark after `before` refers to, and why; or None."""
     for pattern, message in _PATTERNS_AND_MESSAGES:
         if match := pattern.search(before):
             return match[0].lstrip(

@@ -1,8 +1,8 @@
-"""Start a report from an earlier one, keeping its figure bindings.
+"""Start a report from an earlier one, keeping which statistic each of its numbers states.
 
-Last year's exported Word file, uploaded again with edits, is recognised sentence by sentence.
-A chip keeps its figure however its words would be read. A typed number is asked for again, since
-the user saw the registers' figure and did not take it.
+Last year's exported Word file, uploaded again with edits, is recognised sentence by sentence. A
+live number (chip) keeps its statistic however its words would be read. A typed number is asked for
+again, since the user saw the counted value and did not take it.
 """
 
 import re
@@ -42,7 +42,7 @@ type FigureInSentence = tuple[int, int, str, str]  # start, end, code, and the �
 
 
 class SentenceKey(NamedTuple):
-    """A sentence with its heading and the sentence before, which may name its village."""
+    """A key that identifies a sentence: its heading, the sentence before it, and its text."""
 
     heading: str
     before: str
@@ -58,7 +58,7 @@ class EarlierReport:
 
     @property
     def chosen(self) -> Iterator[PlacedChip]:
-        """The chips whose figures hold for another period."""
+        """The live values (chips) whose statistics can be counted for another period."""
         for placed in self.draft.chips:
             chip = placed.chip
             if not chip.cites_record and (chip.is_number or not _counts(chip)):
@@ -68,7 +68,7 @@ class EarlierReport:
 
     @property
     def template(self) -> Document:
-        """The text to renew, with only those chips. Any other number in it was typed."""
+        """The text to update, with only the `chosen` live values; other numbers count as typed."""
         plain = Document(self.draft.without_chips())
         chosen = apply_edits(plain, (Edit(one.start, one.end, (one.chip,)) for one in self.chosen))
         return _with_typed(chosen, [(0, len(self.draft.text))])
@@ -77,9 +77,12 @@ class EarlierReport:
 def with_signed_figures(
     document: Document, signed: Iterable[EarlierReport], period: Period
 ) -> Document:
-    """Return the document with the chips of each sentence that a signed report has, in context."""
+    """Return the document with live values restored in each sentence that a signed report has.
+
+    The sentence must have the same heading and predecessor there.
+    """
     known = _index_sentences(
-        (one for one in signed if is_same_part_of_year(one.period, period)), period
+        (report for report in signed if is_same_part_of_year(report.period, period)), period
     )
     draft = document.draft
     same = [(span, known[key]) for key, span in _sentences(draft.text) if key in known]
@@ -93,7 +96,7 @@ def with_signed_figures(
 
 
 def _with_typed(document: Document, spans: Iterable[tuple[int, int]]) -> Document:
-    """Return the document with a link to no record over each span that a person has settled."""
+    """Return the document with the spans flagged so that their plain numbers count as typed."""
     links = (ValueLink(start, end, "", Link(LinkAuthor.CLERK)) for start, end in spans)
     return replace(document, fields=(*document.fields, *links))
 
@@ -101,15 +104,15 @@ def _with_typed(document: Document, spans: Iterable[tuple[int, int]]) -> Documen
 def _index_sentences(
     reports: Iterable[EarlierReport], period: Period
 ) -> dict[SentenceKey, tuple[FigureInSentence, ...]]:
-    """Map each unambiguous sentence to its figures, with offsets relative to its start."""
+    """Map each unambiguous sentence to the statistics in it, with offsets from its start."""
     readings: dict[SentenceKey, set[tuple[FigureInSentence, ...]]] = {}
     for report in reports:
-        figures = [one for one in report.chosen if one.chip.code != TOWN_FIGURE]
+        figures = [placed for placed in report.chosen if placed.chip.code != TOWN_FIGURE]
         for key, (start, end) in _sentences(report.draft.text):
             own = (
-                (one.start - start, one.end - start, one.chip.code, one.chip.per)
-                for one in figures
-                if start <= one.start and one.end <= end
+                (placed.start - start, placed.end - start, placed.chip.code, placed.chip.per)
+                for placed in figures
+                if start <= placed.start and placed.end <= end
             )
             if not any(find_stale_times(key.sentence, report.period, period)):
                 readings.setdefault(key, set()).add(tuple(own))
@@ -129,7 +132,7 @@ def _months(period: Period) -> str:
 
 
 def without_repeated_marks(draft: Draft) -> Draft:
-    """Return the draft with one review mark where renewing added another to last time's."""
+    """Return the draft with each run of identical review marks (【待核】) reduced to one."""
 
     def collapsed(paragraph: Paragraph) -> Paragraph:
         pieces = (
@@ -141,32 +144,34 @@ def without_repeated_marks(draft: Draft) -> Draft:
 
 
 def _counts(chip: Chip) -> bool:
-    """Whether the chip's figure is a number, and no list of names or days."""
+    """Whether a live value (chip) is a counted number, not a name or a list of names or days."""
     return chip.code not in {TOWN_FIGURE, HOMES_FIGURE} and AS not in chip.code
 
 
 def with_chosen_figures(template: Document, read: Iterable[NumberBinding]) -> list[NumberBinding]:
-    """Return the template's numbers with the figures of its chips in place of those `read`."""
+    """Return the numbers `read`, each with the statistic chosen for it in the template, if any."""
     draft = template.draft
-    unmatched = {one.start: one for one in draft.chips if _counts(one.chip)}
+    unmatched = {placed.start: placed for placed in draft.chips if _counts(placed.chip)}
     bindings = []
     for binding in read:
         slot = binding.slot
         touched = draft.chips_over(slot.start, slot.end)
         if not touched:
-            is_settled = any(one.start <= slot.start < one.end for one in template.linked_values)
+            is_settled = any(
+                linked.start <= slot.start < linked.end for linked in template.linked_values
+            )
             is_typed = is_settled and binding.figure and not slot.is_placeholder
             bindings.append(binding.rejected(TYPED) if is_typed else binding)
             continue
         has_more_digits = any(map(str.isdigit, draft.text[touched[0].end : slot.end]))  # 3至5名
         if len(touched) == 1 and slot.start in unmatched and not has_more_digits:
             bindings.append(_rebind(draft.text, binding, unmatched.pop(slot.start).chip))
-    alone = (_bound_to(_slot(draft.text, one), one.chip) for one in unmatched.values())
+    alone = (_bound_to(_slot(draft.text, placed), placed.chip) for placed in unmatched.values())
     return sorted([*bindings, *alone], key=lambda b: b.slot.start) if unmatched else bindings
 
 
 def _rebind(text: str, binding: NumberBinding, chosen: Chip) -> NumberBinding:
-    """Return the number with its earlier figure, but unfilled if 全部 or 均 follows it.
+    """Return the number with the statistic chosen earlier; unfilled if "all" (全部, 均) follows.
 
     Last year's claim that all were done may no longer hold.
     """
@@ -182,7 +187,7 @@ def _bound_to(slot: Slot, chosen: Chip) -> NumberBinding:
 
 
 def _slot(text: str, chosen: PlacedChip) -> Slot:
-    """Return a slot for a linked number without a measure word, as in a cell or a chart."""
+    """Return the parsed form of a live number without a measure word, as in a cell or a chart."""
     per = chosen.chip.per if text.startswith(chosen.chip.per, chosen.end) else ""
     number = text[chosen.start : chosen.end]
     return Slot(
@@ -199,9 +204,9 @@ def _slot(text: str, chosen: PlacedChip) -> Slot:
 
 
 def word_edits(template: Draft, context: ReportContext) -> Iterator[TextEdit]:
-    """Yield edits that update the chips of names, lists and dates."""
+    """Yield edits that update the live names, lists and dates (chips) of the template."""
     text = template.text
-    for chosen in (one for one in template.chips if not _counts(one.chip)):
+    for chosen in (placed for placed in template.chips if not _counts(placed.chip)):
         start, end, code = chosen.start, chosen.end, chosen.chip.code
         words = context.known.town if code == TOWN_FIGURE else context.lists.get(code, NONE_LISTED)
         if code == HOMES_FIGURE and context.known.homes:

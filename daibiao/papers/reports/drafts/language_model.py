@@ -1,4 +1,4 @@
-"""Language model results for a draft. A worker checks new paragraphs, so no request waits."""
+"""Fetch and queue the language model's typo checks of a draft, which a background worker runs."""
 
 import logging
 import sqlite3
@@ -13,7 +13,7 @@ log = logging.getLogger(__name__)
 
 
 def cached_model_results(text: str) -> TyposByParagraph:
-    """Return the results for paragraphs already checked; none if no model is installed."""
+    """Return the typos found in paragraphs already checked; none if no model is installed."""
     return _read_cache(ModelProofreader(settings.CONFIGURATION.data), paragraphs_of(text))
 
 

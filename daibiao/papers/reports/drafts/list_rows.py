@@ -1,4 +1,4 @@
-"""The rows of a form's list in a draft: their cells, their chips, and where they stand."""
+"""Find, split and join the rows of a draft's table that lists one record in each row."""
 
 from collections.abc import Iterable, Sequence
 
@@ -37,7 +37,7 @@ def is_list_code(code: str) -> bool:
 
 
 def is_of_table(code: str) -> bool:
-    """Whether the chip code is that of a list's cell or a column's sum, rather than a figure."""
+    """Whether a live value's code stands for a listed record's cell or a column's sum."""
     return code == COLUMN_SUM or is_list_code(code)
 
 
@@ -46,7 +46,7 @@ def table_chip_name(code: str) -> str:
 
 
 def row_code(key: int) -> str:
-    """Return the chip code for a record's cells; `key` is its primary key minus its town's."""
+    """Return the code that ties a row's cells to a record; `key` is its pk minus its town's."""
     return f"{LIST_PREFIX}{'r' if key >= 0 else 'm'}{abs(key)}"
 
 
@@ -76,7 +76,7 @@ def cell_text(cell: CellPieces) -> str:
 
 
 def is_written(cell: CellPieces) -> bool:
-    """Whether a cell has plain text, not only chips, a blank or a trailing %."""
+    """Whether a cell has typed text, not only live values (chips), a blank or a trailing %."""
     words = "".join(piece for piece in cell if isinstance(piece, str)).strip().removesuffix("%")
     return bool(words) and not is_blank_cell(words)
 
@@ -128,6 +128,6 @@ def _is_added_row(row: Paragraph, header: Paragraph) -> bool:
 
 
 def with_blanked_rows(draft: Draft, rows: range) -> Draft:
-    """Return the draft with as many spaces in place of each of these paragraphs."""
+    """Return the draft with the paragraphs `rows` overwritten by spaces, keeping offsets."""
     spaces = (Paragraph(BODY, (" " * len(draft.paragraphs[index].text),)) for index in rows)
     return draft.spliced(rows.start, rows.stop, spaces)

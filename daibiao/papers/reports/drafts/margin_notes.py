@@ -1,7 +1,7 @@
-"""Notes beside a draft's text: comments from a Word file, and the facts of written sentences.
+"""Notes beside a draft's text: comments from a Word file, and the sources of written sentences.
 
-They are stored with the paragraphs but never travel through the editor, which could lose them.
-A comment is settled like any finding, under its `identity`.
+They are stored with the paragraphs but never travel through the editor, which could lose them. A
+comment is dismissed like any finding, under its `identity`.
 """
 
 from collections.abc import Mapping
@@ -21,12 +21,12 @@ class NoteKind(StrEnum):
 
 @dataclass(frozen=True)
 class MarginNote:
-    """A Word comment, or the sources of a hand- or model-written sentence, or a removed sentence.
+    """A note on a paragraph: a Word comment, a written sentence's sources, or a removed sentence.
 
-    `text` is the comment, and `pieces` are the removed sentence. `facts` are the keys of
-    a sentence's facts, each with the digest that its writer saw, if known. They are None for a
-    comment, and for a removed sentence that no person or model wrote. `model` names the model that
-    drafted the sentence; `is_edited` means that a person changed it since.
+    `text` is the comment, and `pieces` are the removed sentence. `facts` are the keys of the totals
+    and records that a sentence rests on, each with the digest that its writer saw, if known. They
+    are None for a comment, and for a removed sentence that no person or model wrote. `model` names
+    the model that drafted the sentence; `is_edited` means that a person changed it since.
     """
 
     kind: str
@@ -43,7 +43,7 @@ class MarginNote:
         return self.is_edited or not self.model
 
     def as_json(self) -> dict[str, Any]:
-        """Return it as it is stored on its paragraph's node; `tree.py` adds the pieces."""
+        """Return the note as JSON for its paragraph's node, without `pieces` and `paragraph`."""
         facts = None if self.facts is None else [[*pair] for pair in self.facts]
         fields = vars(self) | {"facts": facts, "paragraph": None, "pieces": None}
         return {name: value for name, value in fields.items() if value is not None}

@@ -1,4 +1,4 @@
-"""Show comments and checked sentences as findings, to be settled and sealed like the others."""
+"""Present Word comments and checked sentences as proofreading findings for the clerk to resolve."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -21,7 +21,7 @@ _CODES = {ProblemLevel.ERROR: AGAINST_FACTS, ProblemLevel.LOOK: TO_LOOK_AT, None
 def sentence_remark(sentence: CheckedSentence, settled: Collection[str]) -> DraftFinding:
     """Return one finding for all of a checked sentence's problems; it reopens if they change.
 
-    Outdated chips are left out: they block the sign-off separately, and cannot be dismissed.
+    Outdated live values are left out: they block the sign-off separately, and cannot be dismissed.
     """
     problems = [p for p in sentence.problems if p.cause is not ProblemCause.CHANGED_CHIP]
     levels = {problem.level for problem in problems}

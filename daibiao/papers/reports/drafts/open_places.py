@@ -1,4 +1,4 @@
-"""Find what is still open in a draft: its blanks, and the words that are marked 【待核】."""
+"""Find what is left to fill or confirm in a draft: blanks, and words flagged with 【待核】."""
 
 import re
 from collections.abc import Collection, Iterator
@@ -32,7 +32,7 @@ class OpenPlace:
 
 
 def open_places(draft: Draft, left: Collection[tuple[int, int]] = ()) -> tuple[OpenPlace, ...]:
-    """Return the draft's open places outside the spans `left`, in text order."""
+    """Return the draft's blanks and unconfirmed words outside the spans `left`, in text order."""
     places = [*_name_blanks(draft), *_numbers(draft)]
     ends = {place.end for place in places}
     marks = (mark for mark in re.finditer(UNCHECKED, draft.text) if mark.start() not in ends)
@@ -53,7 +53,7 @@ def _name_blanks(draft: Draft) -> Iterator[OpenPlace]:
 
 
 def _numbers(draft: Draft) -> Iterator[OpenPlace]:
-    """Yield the blanks for numbers, and the numbers that are marked."""
+    """Yield the blanks for numbers, and the numbers flagged as unconfirmed (【待核】)."""
     for slot in parse(draft.text).slots:
         is_open = slot.is_placeholder or draft.text.startswith(UNCHECKED, slot.end)
         if is_open and not draft.chips_over(slot.start, slot.end):
@@ -61,7 +61,7 @@ def _numbers(draft: Draft) -> Iterator[OpenPlace]:
 
 
 def _marked_words(draft: Draft, mark: re.Match[str]) -> OpenPlace:
-    """Return the session, day, name, caption or cell before a mark, or else the mark itself."""
+    """Return the words that a 【待核】 review mark refers to, or else the mark itself."""
     index, end = draft.paragraph_at(mark.start()), mark.start()
     before = draft.text[draft.starts[index] : end]
     if marked := explain_mark(before, is_subtitle=draft.paragraphs[index].kind == Part.SUBTITLE):

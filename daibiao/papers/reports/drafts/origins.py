@@ -1,4 +1,4 @@
-"""Keep each paragraph's origin in its Word or Excel file through an edit of the whole text."""
+"""Keep each paragraph's origin (its position in the Word or Excel file) through text changes."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -20,13 +20,14 @@ def has_origins(draft: Draft) -> bool:
 
 
 def with_origins(draft: Draft, before: Draft) -> Draft:
-    """Return a draft that was made from `before` with each origin on one paragraph at most.
+    """Return `draft` with each paragraph given its position in the file (origin) from `before`.
 
-    An unchanged paragraph keeps its origin, whatever it claims. Of several that claim the same, the
-    most alike gets it. Those that claim none are aligned with the paragraphs that went. An origin
-    that `before` lacks may have come back by an undo: it stays, and the writer checks it.
+    No two paragraphs get the same origin. An unchanged paragraph keeps its origin, whatever it
+    claims. Of several that claim the same, the most alike gets it. Those that claim none are
+    aligned with the paragraphs that went. An origin that `before` lacks may have come back by an
+    undo: it stays, and the export checks it.
     """
-    new, old = draft.paragraphs, [one for one in before.paragraphs if one.origin]
+    new, old = draft.paragraphs, [paragraph for paragraph in before.paragraphs if paragraph.origin]
     if not (old or has_origins(draft)):
         return draft
     origins: dict[int, Origin] = {}
@@ -42,33 +43,38 @@ def with_origins(draft: Draft, before: Draft) -> Draft:
     give(_claims(new, old))
     if len(taken) < min(len(old), len(new)):
         give(_aligned(new, before.paragraphs))
-    give((index, one.origin) for index, one in enumerate(new))
+    give((index, paragraph.origin) for index, paragraph in enumerate(new))
     return Draft(
         tuple(
-            one if one.origin == origins.get(index) else replace(one, origin=origins.get(index))
-            for index, one in enumerate(new)
+            paragraph
+            if paragraph.origin == origins.get(index)
+            else replace(paragraph, origin=origins.get(index))
+            for index, paragraph in enumerate(new)
         )
     )
 
 
 def with_origins_in(draft: Draft, file: Draft) -> Draft:
-    """Return the draft with the origins that its words have in the text of a `file`."""
+    """Return the draft with each paragraph given the position (origin) of its match in `file`."""
     texts = {paragraph.text for paragraph in draft.paragraphs}
     # A paper omits a form's sample rows, and no record may take their place.
     own = (
-        one
-        for one in file.paragraphs
-        if one.text in texts or not ("\t" in one.text and is_example_row(one.text.split("\t")))
+        paragraph
+        for paragraph in file.paragraphs
+        if paragraph.text in texts
+        or not ("\t" in paragraph.text and is_example_row(paragraph.text.split("\t")))
     )
-    bare = Draft(tuple(replace(one, origin=None) for one in draft.paragraphs))
+    bare = Draft(tuple(replace(paragraph, origin=None) for paragraph in draft.paragraphs))
     return with_origins(bare, Draft(tuple(own)))
 
 
 def _unchanged(
     new: Sequence[Paragraph], old: Sequence[Paragraph]
 ) -> Iterator[tuple[int, Origin | None]]:
-    """Yield the index and the origin of each paragraph that both texts have exactly once."""
-    old_keys, new_keys = ([(one.text, *one.pictures) for one in own] for own in (old, new))
+    """Yield the index and file position of each paragraph that both texts have exactly once."""
+    old_keys, new_keys = (
+        [(paragraph.text, *paragraph.pictures) for paragraph in own] for own in (old, new)
+    )
     old_counts, new_counts = Counter(old_keys), Counter(new_keys)
     by_key = dict(zip(old_keys, old, strict=True))
     for index, key in enumerate(new_keys):
@@ -77,7 +83,7 @@ def _unchanged(
 
 
 def _claims(new: Sequence[Paragraph], old: Sequence[Paragraph]) -> list[tuple[int, Origin | None]]:
-    """Return the indexes that claim an origin of the old text, the most alike to it first."""
+    """Return (index, origin) of the new paragraphs with an old one's origin, most alike first."""
     texts = {one.origin: one.text for one in old}
     claims = [(index, one.origin) for index, one in enumerate(new) if one.origin in texts]
     return sorted(claims, key=lambda claim: -fuzz.ratio(new[claim[0]].text, texts[claim[1]]))
@@ -92,5 +98,5 @@ def _aligned(
 
 
 def _wording(paragraph: Paragraph) -> str:
-    """Return what filling leaves of a paragraph: its letters and pictures."""
+    """Return the part of a paragraph that filling does not change: its letters and pictures."""
     return _NO_LETTERS.sub("", MARKS.sub("", paragraph.text)) + "".join(paragraph.pictures)

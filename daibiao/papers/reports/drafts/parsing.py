@@ -71,15 +71,15 @@ class UploadedReport:
 
 
 def parse_file(source: Path | bytes, *, with_blanks: bool = True) -> UploadedReport:
-    """Parse a file or its bytes. Raises UnreadableDocument.
+    """Parse an uploaded file, given by path or as bytes. Raises UnreadableDocument.
 
     `with_blanks` is for a file to fill: its underlined gaps and empty cells read as underscores,
-    and a header or footer with something to fill or renew follows the text.
+    and a header or footer with something to fill or update follows the text.
     """
     data = source if isinstance(source, bytes) else read_bytes(source)
     parsed = parse_document(data, with_blanks=with_blanks)
     lines = parsed.text.split("\n")
-    for number in (one for one in parsed.margins if not _may_change(lines[one])):
+    for number in (margin for margin in parsed.margins if not _may_change(lines[margin])):
         lines[number] = " " * len(lines[number])  # later offsets stay
     text, contents = without_contents("\n".join(lines))
     pictures: dict[str, Picture] = {}
@@ -110,9 +110,10 @@ def plain_document(
     insets: Iterable[tuple[int, DraftInset]] = (),
     origins: Sequence[Origin] = (),
 ) -> Document:
-    """Return a document with exactly this text, and with `insets` at their offsets.
+    """Return a document with exactly this text, and the pictures and footnotes of `insets`.
 
-    `kinds` and `origins` are by line. Any other line is a row if it has a tab.
+    `insets` are given with their offsets, `kinds` and `origins` by line. Any other line is a row if
+    it has a tab.
     """
     waiting, paragraphs, start = deque(insets), list[Paragraph](), 0
     for number, line in enumerate(text.split("\n")):

@@ -1,4 +1,4 @@
-"""Chips that say their figure in rounded or spoken form, and still follow it."""
+"""Round live numbers (chips) for a speech, and keep that rounding when they are recounted."""
 
 from collections import defaultdict
 from dataclasses import replace
@@ -11,7 +11,7 @@ from daibiao.papers.reports.values import format_number
 
 
 def spoken(chip: Chip) -> Chip:
-    """Return the chip rounded for a speech (298 as 近300), or else as it is.
+    """Return the live number rounded for a speech (298 as 近300), or else unchanged.
 
     Only whole numbers from 100 are rounded. The caller decides whether the number is a count.
     """
@@ -20,12 +20,12 @@ def spoken(chip: Chip) -> Chip:
 
 
 def says_truly(words: str, exact: Chip) -> bool:
-    """Whether `words` equal the chip's text or round its number correctly: 近300 for 298."""
+    """Whether `words` equal the exact value's text or round its number correctly: 近300 for 298."""
     return words == exact.text or (exact.is_number and is_true_form(words, Decimal(exact.text)))
 
 
 def following(old: Chip, text: str) -> Chip:
-    """Return the chip with a new `text`, rounded again if the old text was rounded."""
+    """Return the live value with a new `text`, rounded again if the old text was rounded."""
     new = replace(old, text=text)
     return spoken(new) if is_rounded(old.text) else new
 
@@ -49,7 +49,7 @@ def with_forms_of(old: Paragraph, new: Paragraph) -> Paragraph:
 
 
 def with_bare_numbers(draft: Draft) -> Draft:
-    """Return the draft with 300 for 近300, so that renewal finds the numbers that it replaces."""
+    """Return the draft with rounded live numbers as plain digits (近300 as 300), for updating."""
 
     def bare(piece: Piece) -> Piece:
         if not isinstance(piece, Chip) or piece.is_number or piece.cites_record:

@@ -1,7 +1,7 @@
-"""The nodes of a paper's tree, as it is stored and as the editor (ProseMirror) holds it.
+"""The JSON schema of a paper, as it is stored and as the editor (ProseMirror) holds it.
 
 `web/static/report-document.js` declares the same nodes. An attribute that has its default is left
-out. `tree.py` converts between this and a `Document`.
+out. `tree.py` converts between this JSON and a `Document`.
 """
 
 from functools import cache
@@ -17,7 +17,10 @@ type Span = Annotated[int, Field(ge=1, le=MAX_SPAN)]
 
 
 class PlaceAttrs(TypedDict):
-    """The JSON of a `TemplatePlace`. `size` is its text's length, which reveals an edit."""
+    """The JSON of a span where the template had a blank or another value (`TemplatePlace`).
+
+    `size` is the length of its text, which reveals an edit.
+    """
 
     id: Name
     size: int
@@ -29,7 +32,7 @@ class PlaceAttrs(TypedDict):
 
 
 class LinkAttrs(TypedDict):
-    """A `ValueLink`, with the fields of its `Link`."""
+    """The JSON of a span that is linked to a recorded value (`ValueLink` and its `Link`)."""
 
     id: Name
     size: int
@@ -95,7 +98,7 @@ class JoinAttrs(TypedDict):
 
 
 class Join(Marked):
-    """A cell's merge with its neighbour where the merged cells make no rectangle."""
+    """A node that merges a cell with its neighbour, where the merged cells form no rectangle."""
 
     type: Literal["join"]
     attrs: JoinAttrs
@@ -106,7 +109,7 @@ class FlagAttrs(TypedDict):
 
 
 class Flag(Marked):
-    """A review mark such as 【待核】."""
+    """The node of a review mark, such as 【待核】 ("to be checked")."""
 
     type: Literal["flag"]
     attrs: FlagAttrs

@@ -34,7 +34,7 @@ def outlook_start(draft: Draft) -> int:
 
 
 def _section_title(paragraph: Paragraph) -> str:
-    """Return the words of a main heading or of a short line that serves as one; else nothing."""
+    """Return the words of a main heading, or of a short line that serves as one; else ""."""
     is_short = len(paragraph.text) <= MAX_HEADING and "。" not in paragraph.text
     is_title = paragraph.level == 1 or (is_short and (paragraph.level or paragraph.kind == BODY))
     return MARKS.sub("", paragraph.text).partition("。")[0] if is_title else ""

@@ -1,7 +1,8 @@
-"""Remember which sentences a person or a model wrote, and on which facts each rests.
+"""Track which sentences a person or a model wrote, and which totals and records each rests on.
 
-The number 2 of 另有2项尚未完工 is still right in 其余2项也已全部完工, and the sentence is false.
-So an edited sentence keeps the facts of those that it replaces, and is checked against them.
+An edited sentence keeps the sources of those that it replaces, and is checked against them.
+Checking numbers is not enough: the 2 of 另有2项尚未完工 (unfinished) is still right in
+其余2项也已全部完工 (finished), but the sentence is false.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -53,7 +54,7 @@ def own_notes(draft: Draft, notes: Sequence[MarginNote]) -> dict[str, MarginNote
 
 
 def unmarked_notes(sentences: Iterable[DraftSentence]) -> list[MarginNote]:
-    """Return a note without cited facts for each sentence, which makes the check cover it."""
+    """Return a note without sources for each sentence, so that the sentence gets checked."""
     return [inherited_note(sentence, []) for sentence in sentences]
 
 
@@ -64,7 +65,7 @@ def own_spans(draft: Draft, notes: Sequence[MarginNote]) -> list[range]:
 
 
 def originals_in(notes: Sequence[MarginNote]) -> list[RemovedSentence]:
-    """Return the removed sentences stored in the notes, whose facts a rewrite may inherit."""
+    """Return the removed sentences stored in the notes, whose sources a rewrite may inherit."""
     return [
         RemovedSentence(DraftSentence(note.pieces, note.paragraph), note)
         for note in notes
@@ -105,9 +106,9 @@ def replaced_by(text: str, gone: Sequence[RemovedSentence]) -> list[RemovedSente
 
 
 def inherited_note(sentence: DraftSentence, originals: Sequence[RemovedSentence]) -> MarginNote:
-    """Return a note that gives a sentence the facts of the `originals` that it replaces.
+    """Return a note that gives a sentence the source records of the `originals` that it replaces.
 
-    Its writer has seen the facts as they are now, so no digest is kept.
+    Its writer has seen the records as they are now, so no digest is kept.
     """
     keys = dict.fromkeys(key for old in originals for key in old.keys)
     model = next((old.note.model for old in originals if old.note.model), "")
@@ -199,7 +200,7 @@ def _originals_to_keep(
 ) -> list[MarginNote]:
     """Return the notes of the removed sentences to store, at most MAX_ORIGINALS.
 
-    One that a person or a model wrote is kept only if it has facts that no new sentence inherited.
+    A sentence that a person or a model wrote is kept only if no new sentence inherited its sources.
     """
     present = {sentence.fingerprint for sentence in sentences_of(after)}
     last = len(after.paragraphs) - 1

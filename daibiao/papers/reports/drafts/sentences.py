@@ -1,4 +1,4 @@
-"""Split a paragraph into sentences without cutting a chip."""
+"""Split a draft into sentences without cutting a live value (chip), and give each a stable key."""
 
 import re
 from bisect import bisect_right
@@ -20,7 +20,7 @@ _ITEM = re.compile(f"(?:^|[：；])[{ONE_TO_TEN}]是")
 
 
 def split_sentences(pieces: Iterable[Piece]) -> list[Pieces]:
-    """Return the sentences, each with its full stop; joined again they are the paragraph."""
+    """Split a paragraph's content into sentences, each with its full stop; nothing is lost."""
     sentences: list[list[Piece]] = [[]]
     for piece in pieces:
         parts = _SENTENCE_END.split(piece) if isinstance(piece, str) else [piece]
@@ -36,7 +36,7 @@ def plain_text(pieces: Iterable[Piece]) -> str:
 
 
 def opens_item(sentence: Pieces) -> bool:
-    """Whether 一是, 二是 or the like begins in it."""
+    """Whether the sentence begins an enumerated item: 一是, 二是 (firstly, secondly) and so on."""
     return bool(_ITEM.search(plain_text(sentence)))
 
 
@@ -45,13 +45,16 @@ def chips_of(pieces: Iterable[Piece]) -> list[Chip]:
 
 
 def fingerprint(sentence: Pieces) -> str:
-    """Return a digest of the wording and the links; the values of chips do not change it."""
+    """Return a digest of a sentence's wording; recounting its live values does not change it."""
     parts = map(_hashed_form, sentence)
     return sha256("\x1f".join(parts).encode()).hexdigest()[:FINGERPRINT_LENGTH]
 
 
 def _hashed_form(piece: Piece) -> str:
-    """Stored notes and recipes name sentences by their fingerprints, so this must never change."""
+    """Return the text that stands for one element of a sentence in its fingerprint.
+
+    Stored notes and generation settings name sentences by fingerprint, so this must never change.
+    """
     if isinstance(piece, str):
         return piece
     if isinstance(piece, Chip):
@@ -111,7 +114,7 @@ class DraftSentence:
 
     @property
     def identity(self) -> str:
-        """A key from the wording and the links; a recount of its chips does not change it."""
+        """A key that is unique in the draft; recounting its live values does not change it."""
         return f"{self.fingerprint}-{self.repeat}" if self.repeat else self.fingerprint
 
     @property

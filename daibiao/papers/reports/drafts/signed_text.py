@@ -1,6 +1,7 @@
-"""The flat form in which a signed edition holds its text. A draft is a tree (`tree.py`).
+"""Convert a draft to and from the flat JSON in which a signed edition stores its text.
 
-An edition's seal covers these bytes, so the form never changes.
+An edition's seal covers these bytes, so the format never changes. An unsigned draft is stored as a
+tree (`tree.py`).
 """
 
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""Let a subject follow its sentences when the clerk joins, splits or moves paragraphs."""
+"""Keep a topic's generation settings with its sentences when paragraphs are split or merged."""
 
 from dataclasses import replace
 

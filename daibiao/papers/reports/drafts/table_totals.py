@@ -41,6 +41,6 @@ def wrong_totals(draft: Draft) -> Iterator[Finding]:
 
 
 def _differs_as_rate(written: str, rate: str) -> bool:
-    """Whether no rounding explains the difference; `rate` has one decimal."""
+    """Whether a written percentage differs from `rate` (one decimal) by more than rounding."""
     allowed = Decimal("0.1") if "." in written else Decimal("0.5")
     return abs(Decimal(written) - Decimal(rate.removesuffix("%"))) > allowed

@@ -22,7 +22,7 @@ WHITESPACE = " \u3000\xa0\r"
 
 
 def as_written(document: Document, clean: Callable[[str], str] = str) -> Draft:
-    """Return the paper that a parsed file says, with nothing filled. `clean` changes its words."""
+    """Return a parsed file as a tidied draft, with nothing filled in; `clean` rewrites its text."""
 
     def cleaned(paragraph: Paragraph) -> Paragraph:
         pieces = (without_controls(clean(p)) if isinstance(p, str) else p for p in paragraph.pieces)
@@ -33,7 +33,7 @@ def as_written(document: Document, clean: Callable[[str], str] = str) -> Draft:
 
 
 def tidied(document: Document) -> EditedDocument:
-    """Return the document as `tidy_text` has it, except inside its chips."""
+    """Return the document with `tidy_text` applied, except inside its live values (chips)."""
     draft = document.draft
     edits = _tidying_edits(tidy_text(draft.text))
     return EditedDocument(document).then(e for e in edits if not draft.chips_over(e.start, e.end))
@@ -66,7 +66,7 @@ def trimmed(edited: EditedDocument) -> EditedDocument:
 
 
 def _trimming_edits(draft: Draft) -> Iterator[Edit]:
-    last = max(at for at, one in enumerate(draft.paragraphs) if not is_empty(one.pieces))
+    last = max(at for at, line in enumerate(draft.paragraphs) if not is_empty(line.pieces))
     begin = 0  # of the empty paragraphs above
     for index, paragraph in enumerate(draft.paragraphs[: last + 1]):
         if is_empty(paragraph.pieces):
@@ -102,7 +102,7 @@ def with_kinds(draft: Draft) -> Draft:
 
 
 def _kind_of(paragraph: Paragraph, classified: str | None) -> str:
-    """Pictures in cells are a row, and so is a line with a merged cell."""
+    """Return a paragraph's final kind; a line with pictures in cells or a merged cell is a row."""
     if classified is None:
         if paragraph.kind in {NOTE, MARGIN} and paragraph.text.strip():
             return paragraph.kind

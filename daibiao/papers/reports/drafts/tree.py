@@ -1,4 +1,4 @@
-"""Convert a `Document` to the tree that is stored and edited (`schema.py`), and back."""
+"""Convert a `Document` to and from the JSON tree that is stored and edited (`schema.py`)."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -49,17 +49,17 @@ def dump_document(document: Document, widths: Sequence[Sequence[float]] = ()) ->
 
 
 def dump_pieces(pieces: Sequence[Piece]) -> list[Node]:
-    """Return the editor's inline nodes for text, chips and insets, without link marks."""
+    """Return the editor's inline nodes for a paragraph's content, without annotations."""
     return [*_inline_nodes(pieces, 0, ())]
 
 
 def load_document(tree: schema.Tree) -> Document:
-    """Return the document of a stored tree."""
+    """Parse a stored JSON tree into a document."""
     return _TreeReader(tree).document()
 
 
 def load_edited(tree: schema.Tree) -> Document:
-    """Parse a tree from the editor, keeping only links and blanks whose text was not edited.
+    """Parse the editor's JSON tree, keeping only the annotated spans whose text was not edited.
 
     Raises ValueError.
     """
@@ -119,7 +119,9 @@ class _TreeWriter:
             [*split_cells(self._draft.paragraphs[index])] for index in indexes
         ]
         columns = max(map(len, grid))
-        widths = next((one for one in self._widths if len(one) == columns and kind == "row"), ())
+        widths = next(
+            (shares for shares in self._widths if len(shares) == columns and kind == "row"), ()
+        )
         if widths:
             self._widths.remove(widths)
         rows = [
@@ -146,7 +148,7 @@ class _TreeWriter:
 
 
 def _take_spans(grid: list[list[CellPieces | None]], top: int, left: int) -> tuple[int, int]:
-    """Return how many columns and rows a cell spans, and set the places that it covers to None."""
+    """Return how many columns and rows a cell spans, and set the covered grid cells to None."""
     right, bottom = left + 1, top + 1
     while grid[top][right : right + 1] == [MERGED_CELL]:
         right += 1
@@ -177,7 +179,7 @@ def _inline_nodes(pieces: Sequence[Piece], at: int, marks: Marks) -> Iterator[No
 
 
 def _split_text(text: str, at: int, marks: Marks) -> list[str]:
-    """Split the text wherever a link, a template span or a review mark begins or ends."""
+    """Split the text wherever an annotated span or a review mark (【待核】) begins or ends."""
     flags = [match.span() for match in MARKS.finditer(text)] if "【" in text else []
     bounds = (bound - at for field, _ in marks for bound in (field.start, field.end))
     cuts = {0, len(text), *(bound for flag in flags for bound in flag)}
@@ -209,7 +211,7 @@ def _mark(field: Field) -> Node:
     if isinstance(field, TemplatePlace):
         return _node("place", vars(field) | {"start": None, "end": None} | attrs)
     link = field.link
-    plain = {"linker": link.linker.value, "operands": [[*one] for one in link.operands]}
+    plain = {"linker": link.linker.value, "operands": [[*operand] for operand in link.operands]}
     return _node("link", attrs | {"key": field.key} | vars(link) | plain)
 
 
@@ -218,13 +220,13 @@ def _read_field(mark: schema.Mark, start: int, end: int) -> Field:
     if mark["type"] == "place":
         return TemplatePlace(start, end, **attrs)
     identity, key = attrs.pop("id"), attrs.pop("key")
-    operands = tuple(Operand(*one) for one in attrs.pop("operands", ()))
+    operands = tuple(Operand(*operand) for operand in attrs.pop("operands", ()))
     link = Link(LinkAuthor(attrs.pop("linker")), operands, **attrs)
     return ValueLink(start, end, key, link, identity)
 
 
 class _TreeReader:
-    """Reads the editor's JSON into a `draft`; `marked` has each field's mark with its offsets."""
+    """Parses the editor's JSON into a `draft`; `marked` has each annotation with its offsets."""
 
     def __init__(self, tree: schema.Tree) -> None:
         self.marked: list[tuple[schema.Mark, int, int]] = []

@@ -35,7 +35,7 @@ class NoDraft(Refused):
 
 
 def from_page(sent: str) -> Document:
-    """Parse the editor's JSON into a document with its links and blanks. Raises NoDraft."""
+    """Parse the editor's JSON into a document with its annotated spans. Raises NoDraft."""
     if len(sent.encode(errors="replace")) > MAX_TREE_BYTES:
         raise NoDraft(TOO_LONG)
     try:
@@ -49,14 +49,15 @@ def from_page(sent: str) -> Document:
 
 
 def as_lines(draft: Draft) -> str:
-    """Return the text for a plain text box, a line for each paragraph."""
+    """Return the draft for a plain text box, with one line for each paragraph."""
     return "\n".join(map(_line_of, draft.paragraphs))
 
 
 def from_lines(text: str, known: Draft) -> Draft:
-    """Parse a plain text box that showed `known`. Raises NoDraft.
+    """Return the draft typed into a plain text box that first showed `known`. Raises NoDraft.
 
-    A line that was kept, moved or edited keeps its kind, its insets and its untouched chips.
+    A line that was kept, moved or edited keeps its kind, its pictures and footnotes, and its
+    untouched live values (chips).
     """
     if len(text) > 2 * MAX_TEXT_CHARS:
         raise NoDraft(TOO_LONG)
@@ -83,11 +84,14 @@ def _line_of(paragraph: Paragraph) -> str:
 
 
 def _retyped(paragraph: Paragraph, line: str) -> Paragraph:
-    """Return the paragraph with these words. A chip that was typed over becomes plain words."""
+    """Return the paragraph with `line` as its text; a live value typed over becomes plain text."""
     draft, changes = Draft((paragraph,)), [*find_changes(paragraph.text, line)]
-    touched = (chip for one in changes for chip in draft.chips_over(one.start, one.end))
+    touched = (chip for change in changes for chip in draft.chips_over(change.start, change.end))
     plain = apply_edits(Document(draft), (Edit(c.start, c.end, (c.chip.text,)) for c in touched))
-    edits = (Edit(one.start, one.end, (line[one.new_start : one.new_end],)) for one in changes)
+    edits = (
+        Edit(change.start, change.end, (line[change.new_start : change.new_end],))
+        for change in changes
+    )
     return apply_edits(plain, edits).draft.paragraphs[0]
 
 
@@ -105,7 +109,7 @@ def _tidy_draft(paragraphs: Iterable[Paragraph]) -> Draft:
 
 
 def _split_lines(pieces: Iterable[Piece]) -> Iterator[list[Piece]]:
-    """Yield the pieces of each line, without control characters."""
+    """Split a paragraph's content at line breaks, and remove control characters."""
     line: list[Piece] = []
     for piece in pieces:
         if not isinstance(piece, str):
@@ -122,7 +126,7 @@ def _split_lines(pieces: Iterable[Piece]) -> Iterator[list[Piece]]:
 
 
 def _trimmed(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
-    """Return the pieces without blanks at both ends; the empty cells of a table's row stay."""
+    """Return a paragraph's content without spaces at either end; a row's empty cells stay."""
     stripped = list(merge_text(pieces))
     if stripped and isinstance(stripped[0], str):
         stripped[0] = stripped[0].lstrip(WHITESPACE)

@@ -1,4 +1,4 @@
-"""Work out the changes that turn a file into a draft, by the origins of the draft's paragraphs."""
+"""Work out the changes that make the original Word or Excel file read like the edited draft."""
 
 from bisect import bisect_left
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ class CannotCarry(Refused):
 
 @dataclass(frozen=True)
 class _List:
-    """A file's spare rows (`lines`), and the draft's `paragraphs` that fill them."""
+    """The empty rows of a file's table (`lines`), and the draft's `paragraphs` that fill them."""
 
     lines: range
     paragraphs: range
@@ -35,8 +35,8 @@ class _List:
 class FilePlan:
     """The changes that turn a Word or Excel `file` into the draft. Raises CannotCarry.
 
-    A paragraph is written where its origin is, and any other is added. New rows under a header
-    take its spare rows. What was only tidied on reading, such as indents and the width of a comma,
+    A paragraph is written where it was read from, and any other is added. New rows under a header
+    take its empty rows. What was only tidied on reading, such as indents and the width of a comma,
     is not changed. Only a Word file `can_move` a paragraph; a workbook writes it anew.
     """
 
@@ -46,8 +46,8 @@ class FilePlan:
         self._file, self._draft, self._highlighted = file, draft, sorted(highlighted)
         self._placed = dict(self._find_origins())
         self._lists = [*self._find_lists()]
-        listed = {index for one in self._lists for index in one.paragraphs}
-        taken = {number for one in self._lists for number in one.lines}
+        listed = {index for table in self._lists for index in table.paragraphs}
+        taken = {number for table in self._lists for number in table.lines}
         self._placed = {at: line for at, line in self._placed.items() if line.number not in taken}
         if not can_move:
             self._keep_rows_in_place()
@@ -66,7 +66,7 @@ class FilePlan:
             self._reuse_deleted_lines()
 
     def _find_origins(self) -> Iterator[tuple[int, FileLine]]:
-        """Yield each paragraph's index with its line, if the file has one of its shape there."""
+        """Yield each paragraph's index with the file line it came from, if still of that type."""
         unused = dict(self._file.by_origin)
         for index, paragraph in enumerate(self._draft.paragraphs):
             line = unused.pop(paragraph.origin, None) if paragraph.origin else None
@@ -76,12 +76,14 @@ class FilePlan:
                     yield index, line
 
     def _find_lists(self) -> Iterator[_List]:
-        """Yield each run of spare rows that the draft fills with records, or with other rows."""
+        """Yield each run of empty table rows that the draft fills with records or other rows."""
         paragraphs, placed = self._draft.paragraphs, self._placed
         indexes = {line.number: index for index, line in placed.items()}
         for spare in self._file.spare_rows:
             above = [
-                indexes[one] for one in range(spare.header, spare.lines.start) if one in indexes
+                indexes[number]
+                for number in range(spare.header, spare.lines.start)
+                if number in indexes
             ]
             if not above:
                 continue
@@ -91,13 +93,13 @@ class FilePlan:
                     break
                 end += 1
             rows = range(first, end)
-            printed = [one for one in self._file.by_origin.values() if one.number in spare.lines]
+            printed = [line for line in self._file.by_origin.values() if line.number in spare.lines]
             is_as_printed = [*map(placed.get, rows)] == printed[: len(rows)]
             if not is_as_printed or any(code_of_row(paragraphs[index]) for index in rows):
                 yield _List(spare.lines, rows)
 
     def _keep_rows_in_place(self) -> None:
-        """Write the reordered rows of a table over each other, so that none is left empty."""
+        """Assign a table's reordered rows to its file lines in order, leaving none empty."""
         paragraphs = self._draft.paragraphs
         for is_row, group in groupby(
             range(len(paragraphs)), lambda at: "\t" in paragraphs[at].text
@@ -107,7 +109,7 @@ class FilePlan:
             self._placed |= zip(own, lines, strict=True)
 
     def _reuse_deleted_lines(self) -> None:
-        """Write a new paragraph over a line that was deleted there; a sheet would keep it empty."""
+        """Assign new paragraphs to lines deleted at that spot, which Excel would leave empty."""
         lines, deleted = [*self._file.by_origin.values()], {*self._deleted()}
         following = dict(zip([None, *lines], lines, strict=False))
         for index in sorted(self._new):
@@ -119,25 +121,27 @@ class FilePlan:
                 self._new.remove(index)
 
     def replacements(self) -> list[Replacement]:
-        """Return the changes to the file's own lines, in their order."""
+        """Return the text replacements in the file's existing lines, in order."""
         changes = [
             Replacement(
-                *self._file.tidy.back(one.start, one.start + len(one.text)), "", drops_line=True
+                *self._file.tidy.back(deleted.start, deleted.start + len(deleted.text)),
+                "",
+                drops_line=True,
             )
-            for one in self._deleted()
+            for deleted in self._deleted()
         ]
         for index, line in self._placed.items():
             paragraph = self._draft.paragraphs[index]
             is_only_marked = paragraph.is_pictured and not line.text.strip()
             if line.text != paragraph.text and not is_only_marked:
                 changes += self._changes_in_line(line, index)
-        return sorted(changes, key=lambda one: one.start)
+        return sorted(changes, key=lambda change: change.start)
 
     def _deleted(self) -> Iterator[FileLine]:
-        """Yield the lines that the draft lacks. A form keeps its spare rows and its sample rows."""
+        """Yield the file's lines that the draft lacks, except a form's empty and sample rows."""
         kept = {*self._placed.values()}
-        listed = {number for one in self._lists for number in one.lines}
-        spare = {number for one in self._file.spare_rows for number in one.lines}
+        listed = {number for table in self._lists for number in table.lines}
+        spare = {number for rows in self._file.spare_rows for number in rows.lines}
         for line in self._file.by_origin.values():
             if line in kept or line.number in listed or not line.text.strip():
                 continue
@@ -185,7 +189,7 @@ class FilePlan:
         return any(start < last and first < end for first, last in self._highlighted)
 
     def list_rows(self) -> list[ListRows]:
-        """Return the cells to write into each of the file's lists that is not empty."""
+        """Return the cells to write into each of the file's tables of records that has content."""
         return [self._rows_of(one) for one in self._lists if self._has_words(one.paragraphs)]
 
     def _has_words(self, rows: range) -> bool:
@@ -206,7 +210,7 @@ class FilePlan:
     def added_lines(self) -> list[AddedLine]:
         """Return the paragraphs and rows to insert into the file or move in it, in order."""
         numbers = {at: line.number for at, line in self._placed.items() if at not in self._moved}
-        numbers |= {index: one.lines[-1] for one in self._lists for index in one.paragraphs}
+        numbers |= {index: table.lines[-1] for table in self._lists for index in table.paragraphs}
         added, after = [], -1
         for index in range(len(self._draft.paragraphs)):
             if index in self._new or index in self._moved:
@@ -254,7 +258,7 @@ class FilePlan:
 
 
 def _longest_rising(values: dict[int, int]) -> set[int]:
-    """Return as many keys as possible whose values rise in the order of the dictionary."""
+    """Return the keys of a longest increasing subsequence of the dictionary's values."""
     ends: list[int] = []  # for each length, the key that ends such a run on the lowest value
     previous: dict[int, int | None] = {}
     for key, value in values.items():

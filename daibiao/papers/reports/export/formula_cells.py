@@ -1,4 +1,4 @@
-"""Work out what the formulas of a paper's Excel form give, so that its page can show them."""
+"""Calculate the formulas of a paper's Excel form, so that the web page can show their results."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -40,7 +40,9 @@ def _paragraphs_of_lines(
     lines: Sequence[Sequence[str]], rows: Sequence[Sequence[str]]
 ) -> dict[int, int]:
     """Map workbook line numbers to paragraph indexes, aligned by each row's first filled cell."""
-    keys = [[next(filter(None, map(bare_words, one)), "") for one in own] for own in (lines, rows)]
+    keys = [
+        [next(filter(None, map(bare_words, cells)), "") for cells in own] for own in (lines, rows)
+    ]
     worded = [[at for at, key in enumerate(own) if key] for own in keys]
     in_file, in_draft = ([key for key in own if key] for own in keys)
     matcher = SequenceMatcher(None, in_file, in_draft, autojunk=False)

@@ -20,7 +20,7 @@ MAX_PICTURE_HEIGHT = TEXT_HEIGHT.amount * 0.8  # its caption stays on the same p
 
 
 def inset_run(piece: DraftInset, pictures: Mapping[str, Picture]) -> Run:
-    """Return an inset's run. A picture keeps its width, but never exceeds the page."""
+    """Return the run for a picture, footnote reference or cell merge; pictures fit the page."""
     if piece.joins:
         return Run("", joins=Join(piece.joins))
     if not piece.key:
@@ -36,7 +36,7 @@ def inset_run(piece: DraftInset, pictures: Mapping[str, Picture]) -> Run:
 
 
 def fit_pictures(rows: Sequence[tuple[Line, ...]]) -> tuple[tuple[Line, ...], ...]:
-    """The rows with pictures no wider than their cell."""
+    """Return the table rows with each picture shrunk to fit its cell."""
     max_width = TEXT_WIDTH.amount / max(map(len, rows)) - CELL_PADDING_MM
     return tuple(
         tuple(tuple(_limit_width(run, max_width) for run in cell) for cell in row) for row in rows
@@ -53,9 +53,10 @@ def _limit_width(run: Run, max_width: float) -> Run:
 
 
 def with_notes(pairs: Sequence[Pair]) -> list[Pair]:
-    """Attach each footnote to its mark in the text above it, or to the end if it has none.
+    """Return the lines with each footnote paragraph attached to its reference in the text above.
 
-    If there are more marks than notes, the first marks are dropped.
+    A footnote without a reference goes to the end of that text. If there are more references than
+    footnotes, the first references are dropped.
     """
     result: list[Pair] = []
     above: list[Pair] = []

@@ -7,7 +7,7 @@ from daibiao.text.documents.paper import Header, Imprint
 
 @dataclass(frozen=True, kw_only=True)
 class ReportLetterhead:
-    """Letterhead fields, all optional. Without `mark` there is no red header."""
+    """Letterhead fields, all optional. `mark` is the issuer's name in the red header, if any."""
 
     mark: str = ""
     number: str = ""

@@ -1,4 +1,4 @@
-"""Mask a draft: names and numbers as XX in a copy for publication, or people for a reader."""
+"""Mask a draft: names and numbers as XX for publication, or people whom a viewer may not see."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -18,7 +18,7 @@ _PLACE_SUFFIX = re.compile(r"(?:镇|乡|街道|村|社区|县|区|市)$")
 
 
 def mask_draft(draft: Draft, names: Iterable[str]) -> Draft:
-    """Mask the numbers and the `names` of the town, its villages, homes and people.
+    """Return the draft with XX for its numbers and for the `names` of places and people.
 
     Units, years, heading numbers and the names of laws stay. Pictures are removed, since they may
     show anyone.
@@ -55,12 +55,12 @@ def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
 
 
 def _tells_something(chip: Chip) -> bool:
-    """Whether a chip must be masked: a number, a person, or a list cell that may identify one."""
+    """Whether a live value must be masked: a number, a person, or a listed record's cell."""
     return chip.is_quantity or names_person(chip.code) or is_list_code(chip.code)
 
 
 def _mask_numbers(text: str) -> Iterator[Edit]:
-    """Mask each quantity except its unit; blanks stay."""
+    """Yield edits that mask each quantity but keep its unit; blanks stay."""
     for slot in find_slots(text):
         if not slot.is_placeholder:
             unit = len(slot.unit) if slot.text.endswith(slot.unit) else 0
@@ -68,7 +68,7 @@ def _mask_numbers(text: str) -> Iterator[Edit]:
 
 
 def _mask_name(match: re.Match[str]) -> Edit:
-    """Mask a name, keeping the kind of place: XX镇, XX村."""
+    """Return the edit that masks a name, keeping a suffix such as town or village: XX镇, XX村."""
     kind = _PLACE_SUFFIX.search(match[0])
     text = MASK + (kind[0] if kind else "X" if len(match[0]) > 2 else "")  # noqa: PLR2004
     return Edit(match.start(), match.end(), (text,))

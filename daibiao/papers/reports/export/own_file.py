@@ -16,11 +16,11 @@ from daibiao.text.documents.word_filling import replace_words
 
 
 def fill_own_file(package: bytes, draft: Draft, highlighted: Spans = ()) -> bytes:
-    """Return the file with the draft's words wherever they differ from its own. Raises CannotCarry.
+    """Return a Word or Excel file with its text changed to the draft's. Raises CannotCarry.
 
-    What is new within the `highlighted` spans of the draft is marked in yellow. What its pages do
-    not show is left out. A list gets as many rows as the draft has. A signed text is stored without
-    origins, and is first aligned with the file.
+    New text within the `highlighted` spans of the draft is yellow. The file's hidden content is
+    removed. A table of records gets as many rows as the draft has. A signed text does not know its
+    paragraphs' positions in the file, and is first aligned with it.
     """
     try:
         file, content, is_clean = _prepare(package)

@@ -1,4 +1,4 @@
-"""The pictures of a report. They are attached to its row and shared by its editions."""
+"""Load a report's pictures, which are attached to its database row and shared by its editions."""
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -11,7 +11,7 @@ from daibiao.text.documents.paper import Picture
 
 
 def picture_files(report: Report) -> dict[str, Attachment]:
-    """The pictures of a report by the key under which the text names them."""
+    """Return a report's picture attachments, by the key that its text uses for each."""
     pictures = (file for file in files_of(report) if file.is_picture)
     return {file.brought[:PICTURE_KEY_CHARS]: file for file in pictures}
 

@@ -1,4 +1,4 @@
-"""A Word or Excel file's text, prepared once for all the papers that are written into it."""
+"""Parse a Word or Excel file's text once, for all the papers that are written into that file."""
 
 from bisect import bisect_right
 from collections import Counter
@@ -17,9 +17,10 @@ from daibiao.text.prose.normalization.tidy import tidy_text
 
 @dataclass(frozen=True)
 class FileLine:
-    """A paragraph of a file, whose `text` is at offset `start` of the tidied text.
+    """A paragraph of a Word or Excel file, whose `text` is at offset `start` of the tidied text.
 
-    `number` is the line in which it ends. One that `is_whole` is all of one element of the file.
+    `number` is the line in which it ends. `is_whole` means that it is exactly one element of the
+    file.
     """
 
     number: int
@@ -35,14 +36,14 @@ class FileLine:
 
 @dataclass(frozen=True)
 class SpareRows:
-    """The `lines` of a table that wait for records, below its last line of headings."""
+    """The empty `lines` of a table that can take records, below the heading line `header`."""
 
     header: int
     lines: range
 
 
 class SourceFile:
-    """A parsed file: its `lines` as read, its paragraphs `by_origin`, and its `spare_rows`."""
+    """A parsed Word or Excel file: its `lines`, paragraphs by position, and empty table rows."""
 
     def __init__(self, document: Document) -> None:
         self.text, self.draft = document.draft.text, as_written(document)
@@ -54,7 +55,9 @@ class SourceFile:
     def _paragraphs(self, tidy: Draft) -> Iterator[tuple[Origin, FileLine]]:
         placed = zip(tidy.starts, tidy.paragraphs, strict=True)
         own = [
-            (at, one, one.origin) for at, one in placed if one.origin and not is_empty(one.pieces)
+            (at, line, line.origin)
+            for at, line in placed
+            if line.origin and not is_empty(line.pieces)
         ]
         sharing = Counter(origin[:2] for *_, origin in own)
         for start, paragraph, origin in own:

@@ -131,12 +131,12 @@ def text_of_template(template: Template) -> str:
 
 
 def document_to_renew(template: Template) -> Document:
-    """Return a template's stored document, without the county's links."""
+    """Return a template's stored text as a document, without ties to statistics."""
     return Document(load_document(template.document).draft.without_chips())
 
 
 def document_to_fill(template: Template) -> Document:
-    """Return the same, but from its Word or Excel file (unmasked) if it has one."""
+    """Return a template's document, parsed from its unmasked Word or Excel file if it has one."""
     with suppress(Refused):
         if package := read_word_file(template):
             return parse_file(package).document
@@ -144,13 +144,15 @@ def document_to_fill(template: Template) -> Document:
 
 
 def _with_links_of(template: Template, new: Document) -> Document:
-    """Return the document that replaces a template's, with the links of its cells.
+    """Return the `new` document with its cells tied to the same statistics as the template's.
 
     Cells without a label are told apart only by their order, so all cells must be the same.
     """
     old = load_document(template.document).draft
-    old_keys, new_keys = ([key for key, _ in cells_by_key(one.text)] for one in (old, new.draft))
-    links = {key: one for key, one in linked_cells(old).items() if key[0] or old_keys == new_keys}
+    old_keys, new_keys = (
+        [key for key, _ in cells_by_key(draft.text)] for draft in (old, new.draft)
+    )
+    links = {key: chip for key, chip in linked_cells(old).items() if key[0] or old_keys == new_keys}
     return with_linked_cells(new, links)
 
 

@@ -50,8 +50,8 @@ def paper_of(
 ) -> Paper:
     """Lay out a draft as an official document, ready to be written to a file.
 
-    `blanks` are unfilled or unconfirmed ranges, highlighted like the review marks. A 版头 or 版记
-    in `dress` replaces the one in the text.
+    `blanks` are unfilled or unconfirmed ranges, highlighted like the review marks. A letterhead or
+    imprint in `dress` replaces the one in the text.
     """
     blanks = sorted([*blanks, *(match.span() for match in MARKS.finditer(draft.text))])
     lines = [

@@ -1,4 +1,4 @@
-"""Keep the Word or Excel file of a template, of its reports, and of their editions."""
+"""Store, read and fill the original Word or Excel file of a template, a report or an edition."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -150,7 +150,7 @@ def layout_notice(report: Report, draft: Draft) -> str:
 
 
 def require_readable(content: bytes, reader: Reader) -> None:
-    """Raise NotForThisReader if any words of the file, even a comment's, would be hidden."""
+    """Raise NotForThisReader if the file has words, even in a comment, hidden from this user."""
     if reader.sees_everything:
         return
     words = words_of_package(content)

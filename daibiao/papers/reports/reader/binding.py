@@ -1,4 +1,4 @@
-"""What the reader finds in one number or blank."""
+"""The result of reading one number or blank of a text: the statistic it states, or candidates."""
 
 from dataclasses import dataclass, replace
 
@@ -17,16 +17,16 @@ def link_to(code: str) -> Link:
 
 @dataclass(frozen=True, kw_only=True)
 class NumberBinding:
-    """One number or blank of a text, with the code of the figure that it states.
+    """One number or blank of a text (`slot`), with the code of the statistic that it states.
 
-    `figure` is None if that is not certain. `offers` are the candidates, best first, and begin with
-    the figure if there is one. The first is highlighted if the binding `is_likely`, and is a mere
-    fallback unless it `may_be_recorded`. `why` is the reason not to fill the value in, and
-    `selection` limits the records counted. A figure that `is_chosen` is a person's earlier choice,
-    and one that `is_cell` was read from table headings. `also_true` are other figures that the same
-    words may mean; with `is_either` they are equally likely. `compared_slot` is the number with
-    which a comparison is made, and `per` a 万 that only the column's heading states. `words` is the
-    text of the clause.
+    `figure` is that code, or None if it is not certain. `offers` are the candidates, best first,
+    and begin with the certain statistic if there is one. The first is highlighted if `is_likely`,
+    and is a mere fallback unless `may_be_recorded`. `why` is the reason not to fill the value in,
+    and `selection` limits the records counted. `is_chosen` means that a person chose the statistic
+    earlier, and `is_cell` that it was read from table headings. `also_true` are other statistics
+    that the same words may mean; with `is_either` they are equally likely. `compared_slot` is the
+    number with which a comparison is made, and `per` a 万 that only the column's heading states.
+    `words` is the text of the clause.
     """
 
     slot: Slot
@@ -46,18 +46,18 @@ class NumberBinding:
 
     @property
     def code(self) -> str:
-        """The figure's code, or "" if no figure is certain."""
+        """The code of the statistic that the number states, or "" if none is certain."""
         return self.figure or ""
 
     @property
     def codes(self) -> tuple[str, ...]:
-        """The figure's code, then the codes of the offered figures, without repeats."""
+        """The certain statistic's code, then those of the candidates, without repeats."""
         offered = (link.operands[0].key for link in self.offers if not link.formula)
         return tuple(dict.fromkeys(filter(None, (self.figure, *offered))))
 
     @property
     def best(self) -> str:
-        """The figure's code, or else the first offered code; "" if there is none."""
+        """The certain statistic's code, or else the first candidate's; "" if there is none."""
         return "".join(self.codes[:1])
 
     @property
@@ -66,10 +66,10 @@ class NumberBinding:
 
     @property
     def is_bare_cell(self) -> bool:
-        """Whether it is a cell without a measure word, which running text does not read."""
+        """Whether the number is a table cell without a measure word."""
         return self.is_cell and not self.slot.unit
 
     def rejected(self, why: str) -> NumberBinding:
-        """Return a copy whose figure is demoted to the first suggestion, for the reason `why`."""
+        """Return a copy with its statistic demoted to the first suggestion, because of `why`."""
         offers = tuple(dict.fromkeys((*map(link_to, self.codes[:1]), *self.offers)))
         return replace(self, figure=None, offers=offers, is_likely=False, why=why)

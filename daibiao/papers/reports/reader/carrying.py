@@ -1,4 +1,4 @@
-"""Carry a selection from word to word, and past commas and full stops."""
+"""Track the record filters (time, name, actor) that a text implies, across words and sentences."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -29,7 +29,7 @@ _OWNER_NOUN = lazy_re("(?:人大)?(?:代表)?(?:小组|之家|联络站|村|社�
 
 
 class SelectionCarrier:
-    """Updates a `RowSelection` with each time, name and actor that a text mentions."""
+    """Updates record filters (`RowSelection`) with each time, name and actor that a text names."""
 
     def __init__(self, text: str, town: TownSetting) -> None:
         self.text, self.town, self.times = text, town, TimeReader(text, town)
@@ -37,7 +37,9 @@ class SelectionCarrier:
     def words(self, start: int, end: int) -> list[Word]:
         """Split `text[start:end]` into words, keeping a congress session's name as one word."""
         words, at = [], start
-        for named in (one for last, one in self.times.session_names.items() if start < last <= end):
+        for named in (
+            name for last, name in self.times.session_names.items() if start < last <= end
+        ):
             words += words_of(self.text, at, named.start(), self.town.names)
             words.append(Word(*named.span(), Role.THING, "会上"))
             at = named.end()
@@ -45,7 +47,7 @@ class SelectionCarrier:
         return [*map(_without_myself, words)] if self.town.owner else words
 
     def owner_named(self, start: int, end: int) -> str:
-        """Return the deputy, group, home or village that opens a sentence there, if any."""
+        """Return the deputy, group, home or village that opens a sentence in the range, or ""."""
         for sentence in SENTENCE.finditer(self.text, start, end):
             words = self.words(*sentence.span())[:MAX_NAME_CHARS]
             for index, word in enumerate(words):
@@ -55,7 +57,7 @@ class SelectionCarrier:
         return ""
 
     def after(self, selection: RowSelection, word: Word, clause: Sequence[Word]) -> RowSelection:
-        """Return the selection updated by one word of the clause: a time, name, plan or actor."""
+        """Return the record filters updated by one word: a time, name, intention or actor."""
         written = self.text[word.start : word.end]
         if word.role is Role.WHEN:
             return self._after_time(selection, word, clause)
@@ -74,7 +76,9 @@ class SelectionCarrier:
             is_dated = bool(selection.days or selection.session or selection.other_time)
             own = _only_of(selection, self.town.owner)
             return replace(own, is_guessed=selection.is_guessed and is_dated)
-        before = [one for one in clause if one.start < word.start and one.role is not Role.WHEN]
+        before = [
+            other for other in clause if other.start < word.start and other.role is not Role.WHEN
+        ]
         if word is not clause[-1] and self._is_unknown_owner(before, word):
             return replace(selection, other_actor=self.text[before[0].start : word.end])
         return selection if before else self._after_actor(selection, word, written)
@@ -82,15 +86,17 @@ class SelectionCarrier:
     def _after_time(
         self, selection: RowSelection, word: Word, clause: Sequence[Word]
     ) -> RowSelection:
-        """Return the selection limited to the time that a word names.
+        """Return the record filters limited to the time that a word names.
 
-        If the clause lists several months (3月和9月), the selection is limited to none of them.
+        If the clause lists several months (3月和9月), the filters are limited to none of them.
         """
         dated = self.times.after_time(selection, word)
         if word.meaning == _YEAR and selection.is_guessed and selection.is_placed_in_passing:
             dated = replace(dated, names=(), is_placed_in_passing=False)  # 到某村观摩。全年共……
-        before = (one for one in clause if one.role is Role.WHEN and one.start < word.start)
-        is_listed = any(one.meaning.isdigit() and is_range_of_months(one.meaning) for one in before)
+        before = (other for other in clause if other.role is Role.WHEN and other.start < word.start)
+        is_listed = any(
+            earlier.meaning.isdigit() and is_range_of_months(earlier.meaning) for earlier in before
+        )
         is_one_of_several = is_listed and dated.days and not is_counted_apart(dated.days)
         return replace(dated, days="", is_guessed=True) if is_one_of_several else dated
 
@@ -98,11 +104,13 @@ class SelectionCarrier:
         """Whether a clause opens with a group, a home or a village that the records lack."""
         if not before or noun.start - before[0].start > MAX_NAME_CHARS:
             return False
-        is_name = before[0].role is Role.UNKNOWN and all(one.role is not Role.ACT for one in before)
+        is_name = before[0].role is Role.UNKNOWN and all(
+            word.role is not Role.ACT for word in before
+        )
         return is_name and bool(_OWNER_NOUN.match(self.text, noun.start, noun.end))
 
     def _after_actor(self, selection: RowSelection, word: Word, written: str) -> RowSelection:
-        """Return the selection for the actor that opens a clause: the town, its chair or others."""
+        """Return the filters for the actor that opens a clause: the town, its chair or others."""
         if word.role is Role.TOWN or (word.meaning == _PRESIDIUM and selection.is_guessed):
             of_town = _only_of(selection, None)
             # It also ends an earlier sentence's day or session, but not its half of the year.
@@ -123,36 +131,41 @@ class SelectionCarrier:
     def _after_name(
         self, selection: RowSelection, word: Word, clause: Sequence[Word]
     ) -> RowSelection:
-        """Return the selection limited to the person, group, place or unit that a word names.
+        """Return the record filters limited to the person, group, place or unit a word names.
 
         A person, group or place replaces those named earlier, unless they form a list. A deputy
         stays selected when only a place or group follows. A name before 等 is just an example.
         """
         name = self.town.names[word.meaning]
-        if any(one.meaning == "等" and one.start >= word.end for one in clause):
+        if any(other.meaning == "等" and other.start >= word.end for other in clause):
             return selection  # an example
         if self.town.owner and any(named.value == self.town.subject_name for named in name):
             return _only_of(selection, self.town.owner)
-        is_listed = any(one.role is Role.NAME and one.start < word.start for one in clause)
+        is_listed = any(other.role is Role.NAME and other.start < word.start for other in clause)
         if not _is_owner(name):
             replaces_units = _is_unit(name) and not is_listed
-            others = (one for one in selection.names if not (replaces_units and _is_unit(one)))
+            others = (
+                earlier for earlier in selection.names if not (replaces_units and _is_unit(earlier))
+            )
             return replace(selection, names=tuple(dict.fromkeys((*others, name))))
-        is_object = any(one.role is not Role.WHEN and one.start < word.start for one in clause)
+        is_object = any(
+            other.role is not Role.WHEN and other.start < word.start for other in clause
+        )
         keeps_person = not (_is_person(name) or selection.is_guessed)
         kept = (
-            one
-            for one in selection.names
-            if is_listed or not _is_owner(one) or (keeps_person and _is_person(one))
+            earlier
+            for earlier in selection.names
+            if is_listed or not _is_owner(earlier) or (keeps_person and _is_person(earlier))
         )
         named = replace(selection, names=(*kept, name), subject=None, other_actor="")
         return replace(named, is_placed_in_passing=is_object and not _is_person(name))
 
 
 def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
-    """Return the selection that still applies after a comma.
+    """Return the record filters that still apply after a comma.
 
-    年初 ends there, and so does an aim or a requirement unless `stop` is a colon.
+    "Early in the year" (年初) ends there, and so does an aim or a requirement unless `stop` is a
+    colon.
     """
     has_ended = _meaning_of(selection.plan) in _OF_ONE_CLAUSE and stop.meaning not in "：:"
     return replace(
@@ -165,13 +178,13 @@ def next_clause(selection: RowSelection, stop: Word) -> RowSelection:
 
 
 def next_sentence(selection: RowSelection, above: RowSelection, topic: Name = ()) -> RowSelection:
-    """Return the selection that the next sentence inherits; inherited limits are marked as guessed.
+    """Return the record filters that the next sentence inherits, flagged as guessed if narrower.
 
-    `above` is the heading's selection, and `topic` the name with which the paragraph opens.
+    `above` are the heading's filters, and `topic` is the name with which the paragraph opens.
     """
     is_passing = selection.is_dated_in_passing
     units = [*filter(_is_unit, (*above.names, topic))]
-    names = tuple(one for one in selection.names if _is_owner(one) or one in units)
+    names = tuple(name for name in selection.names if _is_owner(name) or name in units)
     rows = (selection.days, selection.other_time, selection.session, names)
     is_narrowed = rows != (above.days, above.other_time, above.session, above.names)
     return replace(
@@ -188,7 +201,7 @@ def next_sentence(selection: RowSelection, above: RowSelection, topic: Name = ()
 
 
 def _without_myself(word: Word) -> Word:
-    """Turn 我 or 本人 into a filler word: in a paper on one deputy it narrows nothing."""
+    """Turn "I" (我, 本人) into a filler word: in a paper on one deputy it narrows nothing."""
     return replace(word, role=Role.IDLE, meaning="了") if word.meaning in _MYSELF else word
 
 
@@ -214,5 +227,5 @@ def _is_person(name: Name) -> bool:
 
 
 def _only_of(selection: RowSelection, subject: Subject | None) -> RowSelection:
-    """Return the selection with earlier names dropped, for `subject` or (None) the whole town."""
+    """Return the filters without earlier names, limited to `subject` or (None) the whole town."""
     return replace(selection, subject=subject, names=(), other_actor="", part="")

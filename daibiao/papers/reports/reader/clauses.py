@@ -1,4 +1,4 @@
-"""Give each number of a paragraph the words of its clause, and the selection that holds there."""
+"""Find, for each number of a paragraph, the words that describe it and the record filters there."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -69,17 +69,17 @@ class NumberClause:
 
     @property
     def begins_anew(self) -> bool:
-        """Whether the clause has 全镇 or 全年, which cancels the filters of earlier numbers."""
+        """Whether the clause says "whole town" or "whole year", which cancels earlier filters."""
         return self.says_whole or self.has("year")
 
 
 def meanings_of(words: Iterable[Word]) -> Meanings:
-    """Return the meanings of the nouns and verbs that figures are worded with."""
+    """Return the normalised meanings of the nouns and verbs among the words."""
     return frozenset(word.meaning for word in words if word.role in _CONTENT)
 
 
 def is_declared(word: Word) -> bool:
-    """Whether the reader understands a word: a known noun, verb, filler, time, name or stop."""
+    """Whether a word is understood: a known noun, verb, filler, time, name or punctuation."""
     is_filler = word.role is Role.IDLE and word.meaning in FILLER
     return is_filler or word.role in _CONTENT or word.role in _TAKEN_UP or word.role in _STOPS
 
@@ -89,13 +89,13 @@ def _hint_of(word: Word) -> str:
 
 
 class ParagraphWalk:
-    """Splits a paragraph into one clause per number, updating `selection` as it goes.
+    """Splits a paragraph into one clause per number, tracking the record filters (`selection`).
 
     The caller may replace `selection` after each yielded clause.
     """
 
     def __init__(self, carrier: SelectionCarrier, paragraph: ScopedParagraph, text: str) -> None:
-        """`text` is the paper's full text; in the carrier's copy the numbers are blanked out."""
+        """Take the paper's full `text`; in the carrier's copy the numbers are blanked out."""
         self._carrier, self._paragraph, self._text = carrier, paragraph, text
         self.selection = paragraph.selection
         self._lead_in: list[Word] = []
@@ -116,12 +116,16 @@ class ParagraphWalk:
         at, waiting = paragraph.start, [*reversed(slots)]
         words = self._carrier.words(paragraph.start, paragraph.end)
         names = self._carrier.town.names
-        topic = next((names[one.meaning] for one in words[:1] if one.role is Role.NAME), ())
+        topic = next(
+            (names[opening.meaning] for opening in words[:1] if opening.role is Role.NAME), ()
+        )
         for word in (*words, end):
             if word.role not in _STOPS:
                 run.append(word)
                 continue
-            next_number = next((one.start for one in reversed(waiting) if one.start >= word.end), 0)
+            next_number = next(
+                (slot.start for slot in reversed(waiting) if slot.start >= word.end), 0
+            )
             if word.meaning in _BEFORE_A_VALUE and 0 <= next_number - word.end <= 1:
                 continue
             own = []
@@ -145,7 +149,7 @@ class ParagraphWalk:
             self._apply(words, words)
             self._remember(meanings_of(words))
         first, verbs = start, list[Word]()
-        gaps = (self._text[one.end : other.start] for one, other in pairwise(slots))
+        gaps = (self._text[number.end : other.start] for number, other in pairwise(slots))
         is_entangled = not all(
             gap.removeprefix(_REVIEW_MARK).startswith(("、", "和", "及")) for gap in gaps
         )
@@ -191,9 +195,11 @@ class ParagraphWalk:
         """
         first = span[0] if self._text.endswith("、", 0, span[0]) else start
         written = ""
-        for one in (one for one in slots if first <= one.start < span[1]):
-            written += self._text[first : one.start] + ("□" if one is slot else "#") + one.unit
-            first = one.end
+        for number in (candidate for candidate in slots if first <= candidate.start < span[1]):
+            written += (
+                self._text[first : number.start] + ("□" if number is slot else "#") + number.unit
+            )
+            first = number.end
         return (written + self._text[first : span[1]]).replace(_REVIEW_MARK, "").strip()
 
 
@@ -217,7 +223,7 @@ def _own_words(behind: Sequence[Word], slot: Slot, *, is_last: bool) -> tuple[li
         return [*behind], slot.end
     for index, word in enumerate(behind):
         if word.role is Role.LIST or word.meaning == "和":
-            if index <= 1 or all(one.role is Role.THING for one in behind[:index]):
+            if index <= 1 or all(earlier.role is Role.THING for earlier in behind[:index]):
                 return [*behind[:index]], word.end
             break
     noun = [word for word in behind[:1] if word.role is Role.THING and word.start == slot.end]

@@ -1,4 +1,4 @@
-"""Read a number that is worked out from the one before: a share, a change, or last year's value."""
+"""Recognise a number derived from an earlier one: a share, a change, or last year's value."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -48,9 +48,10 @@ _LAST_YEARS = lazy_re("^(?:去年|上年度?)(?:同期|全年)?[为是有]?□")
 def read_derived(
     unread: NumberBinding, clause: NumberClause, labels: Labels, earlier: EarlierNumbers
 ) -> NumberBinding | None:
-    """Bind a number derived from the previous one: a share, a change or last year's value.
+    """Return the statistic for a number that is a share, a change or last year's value.
 
-    Return None if the clause is an independent count, and `unread` if no figure fits.
+    It is derived from the previous number. Return None if the clause is an independent count, and
+    `unread` if no statistic fits.
     """
     label, probability = labels[0]
     is_change = clause.has("change") or label == CHANGE
@@ -79,7 +80,9 @@ def read_derived(
     why = "" if code.endswith(LAST_YEAR) else replace(clause.selection, part="").doubt
     is_settled = is_plain and last.is_settled and last in earlier.of_statement and not why
     is_sure = is_plain or clause.has("占") or probability >= LIKELY_PROBABILITY
-    compared = (one.binding.slot for one in reversed(earlier.numbers) if one.code == counted)
+    compared = (
+        number.binding.slot for number in reversed(earlier.numbers) if number.code == counted
+    )
     return replace(
         unread,
         figure=code if is_settled else None,
@@ -116,11 +119,11 @@ def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -
     choices, total = clause.words.own & CHOICES, (earlier.whole or last).code
     if choices and figure_of(total) and (part := with_choices(total, choices)):
         return share_code_in(part, [total]), False  # 其中道路交通方面的占XX%
-    others = (one for one in earlier.numbers if not _are_siblings(one.code, last.code))
-    wider = (one for one in others if not _is_narrowed_apart(one, last))
-    stated = [one for one in wider if one is not last and _may_be_whole(one)]
+    others = (number for number in earlier.numbers if not _are_siblings(number.code, last.code))
+    wider = (number for number in others if not _is_narrowed_apart(number, last))
+    stated = [number for number in wider if number is not last and _may_be_whole(number)]
     wholes = [earlier.whole] if earlier.whole else stated[::-1]
-    code = share_code_in(last.code, [one.code for one in wholes])
+    code = share_code_in(last.code, [number.code for number in wholes])
     if len(stated) != 1 or not (stated[0].is_settled and code.endswith(stated[0].code)):
         return code, False
     holds = _holds_as_written(clause.slot, last.binding.slot, stated[0].binding.slot)
@@ -128,7 +131,7 @@ def _share(clause: NumberClause, last: EarlierNumber, earlier: EarlierNumbers) -
 
 
 def _are_siblings(code: str, other: str) -> bool:
-    """Whether two figure codes filter by different topics, so neither contains the other."""
+    """Whether two statistic codes filter by different topics, so neither contains the other."""
     topics = [_TOPIC.findall(one) for one in (code, other)]
     return all(topics) and topics[0] != topics[1]
 

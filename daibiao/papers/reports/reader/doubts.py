@@ -1,4 +1,4 @@
-"""Find the words that take the highlight from an offer, unless its figure accounts for them."""
+"""Warn when a clause's words suggest that its number is not the statistic proposed for it."""
 
 from dataclasses import replace
 from itertools import pairwise
@@ -18,7 +18,7 @@ _ENDS_IN_A_NEGATION = lazy_re("(?:未能?|没有?|不)$")
 
 
 def doubt_of_rows(clause: NumberClause, code: str, not_narrowed_to: str) -> str:
-    """Return a warning that the clause may mean other records than the figure counts, or ""."""
+    """Return a warning that the clause may mean other records than the statistic counts, or ""."""
     if "主席" in words_of_figure(code)[0]:  # 人大主席列席党委会 is the town's figure
         return replace(clause.selection, other_actor="").doubt
     if not_narrowed_to:
@@ -38,7 +38,7 @@ def _is_of_the_presidium(clause: NumberClause) -> bool:
 
 
 def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:
-    """Return a warning that a word of the clause contradicts the figure, or ""."""
+    """Return a warning that a word of the clause contradicts the statistic `code`, or ""."""
     if (negated := negated_word(clause, text)) and f"={NOT}" not in code:
         return f"这里写着“{text[negated.start - 1 : negated.end]}”，请核对数的是什么"
     allowed, forbidden = words_of_figure(code)
@@ -58,13 +58,13 @@ def doubt_of_words(clause: NumberClause, code: str, text: str) -> str:
 
 
 def _counts_a_later_act(clause: NumberClause, text: str) -> bool:
-    """Whether a 次 counts the action after it, with only an actor named: 主席团先后4次组织……."""
+    """Whether "N times" counts the action after it, with only an actor before: 主席团4次组织."""
     goes_on = text[clause.slot.end : clause.slot.end + 1].isalpha()
     return clause.slot.unit == "次" and goes_on and clause.words.own <= USUAL_ACTORS
 
 
 def negated_word(clause: NumberClause, text: str) -> Word | None:
-    """Return the first known word that stands behind a 未, 不 or 没."""
+    """Return the clause's first known word that follows a negation (未, 不, 没), or None."""
     for last, word in pairwise(clause.own):
         is_no_term = last.role is Role.UNKNOWN or last.meaning == "没有"
         is_negation = is_no_term and _ENDS_IN_A_NEGATION.search(text, last.start, last.end)

@@ -1,4 +1,4 @@
-"""Keep the numbers of a paragraph so far, and the total of which the next one is a part."""
+"""Track the numbers read so far in a paragraph, and the total of which the next one is a part."""
 
 from dataclasses import dataclass
 
@@ -30,7 +30,7 @@ _WIDER_NUMERATORS = {"disputes.settled_of_found": "disputes.settled"}
 
 @dataclass(frozen=True)
 class EarlierNumber:
-    """A number already read in this paragraph, with its likeliest figure code.
+    """A number already read in this paragraph, with the code of its likeliest statistic.
 
     `statement` is the offset of its sentence, and `whole` the total of which it is a part.
     """
@@ -50,10 +50,10 @@ class EarlierNumber:
 
 
 class EarlierNumbers:
-    """Tracks the `numbers` read so far in a paragraph, and the total (`whole`) before 其中."""
+    """Tracks a paragraph's `numbers` so far, and the total (`whole`) before "of which" (其中)."""
 
     def __init__(self, text: str, referred_to: EarlierNumber | None = None) -> None:
-        """`referred_to` is the total of an earlier paragraph with which this one goes on."""
+        """Start a paragraph; `referred_to` is an earlier paragraph's total that it continues."""
         self._text, self._statement = text, -1
         self.numbers: list[EarlierNumber] = [referred_to] if referred_to else []
         self.whole: EarlierNumber | None = None
@@ -66,7 +66,9 @@ class EarlierNumbers:
         """Update the current sentence and the current total for the next number's clause."""
         words = [*clause.lead_in, *clause.before]
         statement = words[0].start if words else clause.slot.start
-        counts = [one for one in self.numbers if one.binding.slot.unit not in PERCENT_SIGNS]
+        counts = [
+            number for number in self.numbers if number.binding.slot.unit not in PERCENT_SIGNS
+        ]
         if statement > self._statement and (not counts or statement > counts[-1].start):
             self._statement, self.whole = statement, None
         since = self.numbers[-1].start if self.numbers else 0
@@ -85,7 +87,7 @@ class EarlierNumbers:
         return self.whole is not None and register_of(self.whole.code) == register_of(code)
 
     def is_certain_part(self, code: str, as_part: str) -> bool:
-        """Whether `code` is certainly a part of the total before 其中.
+        """Whether the statistic `code` is certainly a part of the total before "of which" (其中).
 
         That total must be certain and the only one that 其中 can refer to, and `as_part` (the code
         with the total's filters) must reflect it.
@@ -93,15 +95,19 @@ class EarlierNumbers:
         whole = self.whole
         if whole is None or not (whole.is_settled and self.is_part(code)):
             return False
-        totals = (one for one in self.numbers if one.whole is None or one.code in SUBSETS)
-        rivals = (one for one in totals if one is not whole and one.statement == whole.statement)
-        if any(register_of(one.code) == register_of(code) for one in rivals):
+        totals = (
+            number for number in self.numbers if number.whole is None or number.code in SUBSETS
+        )
+        rivals = (
+            total for total in totals if total is not whole and total.statement == whole.statement
+        )
+        if any(register_of(rival.code) == register_of(code) for rival in rivals):
             return False
         needs_no_filter = is_total(whole.code) or base_of(whole.code) == base_of(code)
         return as_part != code or needs_no_filter or register_of(code) == ROSTER
 
     def as_part(self, code: str, clause: NumberClause) -> str:
-        """Return the code with the filters of the total before 其中, or of a prior subset."""
+        """Return the statistic code with the filters of the total or subset that it is part of."""
         whole = self.whole or self._subset_before(code, clause)
         if whole is None or is_query(whole.code) or AGAINST in whole.code:
             return code
@@ -109,9 +115,9 @@ class EarlierNumbers:
             return code
         if AND not in whole.code:
             code = _within(code, require_figure(base_of(whole.code)))
-        for one in filters_of(whole.code):
-            if f"@{one.column.field}=" not in code and not one.subject:
-                code = with_filter(code, one.column.field, one.value) or code
+        for condition in filters_of(whole.code):
+            if f"@{condition.column.field}=" not in code and not condition.subject:
+                code = with_filter(code, condition.column.field, condition.value) or code
         return code
 
     def rows_of_rate(self, code: str, clause: NumberClause) -> str:
@@ -121,8 +127,12 @@ class EarlierNumbers:
         """
         if code not in BY_CODE or BY_CODE[code].kind is not Kind.RATE or clause.begins_anew:
             return ""
-        alike = (one for one in self.of_statement if register_of(one.code) == register_of(code))
-        subsets = (one.code for one in alike if one.whole is None and one.code in SUBSETS)
+        alike = (
+            number for number in self.of_statement if register_of(number.code) == register_of(code)
+        )
+        subsets = (
+            number.code for number in alike if number.whole is None and number.code in SUBSETS
+        )
         return next((BY_CODE[subset].name for subset in subsets), "")
 
     def quotient_for(self, code: str) -> str:
@@ -132,16 +142,16 @@ class EarlierNumbers:
         does not say how many were handed over.
         """
         rate = figure_of(code)
-        stated = [one.code for one in self.of_statement if figure_of(one.code)]
+        stated = [number.code for number in self.of_statement if figure_of(number.code)]
         if rate is None or {rate.numerator, rate.denominator} <= {*stated}:
             return ""
         parts = (rate.numerator, _WIDER_NUMERATORS.get(rate.numerator))
-        if (part := next((one for one in stated if one in parts), None)) is None:
+        if (part := next((count for count in stated if count in parts), None)) is None:
             return ""
         wholes = reversed(stated[: stated.index(part)])
-        alike = (one for one in wholes if register_of(one) == register_of(code))
+        alike = (count for count in wholes if register_of(count) == register_of(code))
         whole = next(
-            (one for one in alike if is_total(base_of(one)) or base_of(one) in SUBSETS), ""
+            (count for count in alike if is_total(base_of(count)) or base_of(count) in SUBSETS), ""
         )
         share = f"{part}{AGAINST}{SHARE_OF}{whole}"
         return share if whole and figure_of(share) else ""
@@ -157,8 +167,12 @@ class EarlierNumbers:
         start = clause.before[0].start if clause.before else clause.slot.start
         if self._text.endswith("、", 0, start) and not has_verb:
             return None  # the next item of a list: 镇级联络站1个、村联络站6个
-        subsets = [one for one in self.of_statement if one.whole is None and _is_subset(one.code)]
-        return subsets[-1] if len({one.code for one in subsets}) == 1 else None
+        subsets = [
+            number
+            for number in self.of_statement
+            if number.whole is None and _is_subset(number.code)
+        ]
+        return subsets[-1] if len({subset.code for subset in subsets}) == 1 else None
 
 
 def _within(code: str, outer: Figure) -> str:
@@ -171,7 +185,7 @@ def _within(code: str, outer: Figure) -> str:
 
 
 def total_of(figure: Figure) -> Figure:
-    """Return the total of a figure's register: the first figure with the same source and unit."""
+    """Return the total that a statistic is part of: the first with the same source and unit."""
     alike = (one for one in FIGURES if (one.source, one.unit) == (figure.source, figure.unit))
     return next(alike, figure)
 

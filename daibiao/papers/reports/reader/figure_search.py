@@ -1,7 +1,7 @@
-"""Find the figure that words name: a question, or the headings of a form's cell.
+"""Find the statistic that a typed question, or the headings of a form's cell, ask for.
 
-`match_figures` is the one way from words to a figure. It tries the figure's own name, then its
-everyday names, then the vocabulary of reports; similar names are only offered.
+`match_figures` is the one way from words to a statistic. It tries the official name, then the
+everyday names, then the vocabulary of reports; similar names are only suggested.
 """
 
 import re
@@ -64,7 +64,7 @@ Names = Mapping[Holds, Sequence[str]]
 
 @dataclass(frozen=True)
 class FigureMatch:
-    """The figures that a query may mean, best first; with `is_sure`, the one certain match."""
+    """The statistics that a search may mean, best first; with `is_sure`, the one certain match."""
 
     figures: tuple[Figure, ...] = ()
     is_sure: bool = False
@@ -73,9 +73,9 @@ class FigureMatch:
 
 @lru_cache(CACHE_SIZE)
 def match_figures(*labels: str) -> FigureMatch:
-    """Return the figures that the words name; several labels are a cell's headings, widest first.
+    """Return the statistics that the labels name: a question, or a cell's headings, widest first.
 
-    The result is empty where nothing names a figure; `offer_figures` then has similar ones.
+    The result is empty where nothing names a statistic; `offer_figures` then has similar ones.
     """
     names, units = _names_and_units(labels)
     if not names:
@@ -91,7 +91,7 @@ def match_figures(*labels: str) -> FigureMatch:
 
 
 def offer_figures(*labels: str) -> list[Figure]:
-    """Return the figures that the words may mean, best first, for a person to choose from."""
+    """Return the statistics that the labels may mean, best first, for a person to choose from."""
     names, units = _names_and_units(labels)
     words = "".join(names)
     of_one_label = [figure for name in reversed(names) for figure in figures_called(name)]
@@ -107,7 +107,10 @@ def offer_figures(*labels: str) -> list[Figure]:
 
 
 def _names_and_units(labels: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Split 其中：女代表（名） into the name 女代表 and the unit 名; drop headings such as 数量."""
+    """Split headings into names and units, dropping generic ones such as "quantity" (数量).
+
+    其中：女代表（名） gives the name 女代表 and the unit 名.
+    """
     names, units = [], []
     for label in labels:
         if label in UNITS:
@@ -124,7 +127,7 @@ def _names_and_units(labels: Sequence[str]) -> tuple[list[str], list[str]]:
 
 
 def _as_heading(words: str) -> str:
-    """Write the question 培训多少场次 as the heading 培训（场次）."""
+    """Rewrite a "how many" question as a heading with its unit: 培训多少场次 as 培训（场次）."""
     if not HOW_MANY.search(words):
         return words
     name, unit = split_unit(words)
@@ -134,10 +137,11 @@ def _as_heading(words: str) -> str:
 def ask_figures(
     words: str, names: Names | None = None, unit: str = "", *, with_similar: bool = True
 ) -> list[Figure]:
-    """Return the figures that a question without a time may mean, best first.
+    """Return the statistics that a question without a time may mean, best first.
 
     `names` are the town's places and people, and `unit` is the one that the answer should have.
-    Figures of that name come first, then queries that account for every word, then similar ones.
+    Statistics of that name come first, then queries that account for every word, then similar
+    statistics.
     """
     words = words.strip()[:MAX_QUERY_CHARS]
     own = figure_with_own_name(words)
@@ -150,7 +154,7 @@ def ask_figures(
     is_share = not own and bool(SHARE.search(bare))
     measure = (SHARE.sub("", bare) if is_share else bare).strip()
     asked = [f"{measure}多少{unit}"] * (unit in UNITS) + [measure]
-    named = [figure for one in asked for figure in match_figures(one).figures]
+    named = [figure for question in asked for figure in match_figures(question).figures]
     named += (
         figure for figure in FIGURES if figure.name == measure and figure.kind is not Kind.NAME
     )
@@ -161,14 +165,22 @@ def ask_figures(
         similar = [figure for figure in similar if figure.source.register in meant]
     # 纠纷 金额 names a column, so a figure that only counts the rows has passed over a word.
     of_rows = read_queries([words], place_names, must_name_rows=True) if queries and named else []
-    sums = [one.code for one in of_rows if require_figure(one.code).measure.how is Aggregation.SUM]
+    sums = [
+        reading.code
+        for reading in of_rows
+        if require_figure(reading.code).measure.how is Aggregation.SUM
+    ]
     is_only_counted = all(figure.measure is COUNT for figure in named)
     codes = [
         *(queries if is_share else ()),
         *(sums if is_only_counted else ()),
         *(_filtered_code(figure, places, "") for figure in named),
         *queries,
-        *(_filtered_code(figure, places, one) for figure in similar for one in (measure, "")),
+        *(
+            _filtered_code(figure, places, wording)
+            for figure in similar
+            for wording in (measure, "")
+        ),
         *(figure.code for figure in similar),
     ]
     codes = [*filter(None, dict.fromkeys(codes))]
@@ -181,7 +193,7 @@ def ask_figures(
 
 
 def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
-    """Return variants of the best figure's register that list names or dates instead of counting.
+    """Return variants of the best statistics that list names or dates instead of counting.
 
     The register's total is added because a sum or a rate has no such variant.
     """
@@ -214,9 +226,9 @@ def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
 
 
 def _filtered_code(figure: Figure, places: Mapping[Holds, str], words: str) -> str:
-    """Return the figure's code filtered by `places` and by category labels found in `words`.
+    """Return the statistic's code filtered by `places` and by category labels found in `words`.
 
-    Return "" if the figure cannot be filtered by one of them.
+    Return "" if the statistic cannot be filtered by one of them.
     """
     if AGAINST in figure.code or is_query(figure.code):
         return "" if places else figure.code
@@ -238,13 +250,13 @@ def _filtered_code(figure: Figure, places: Mapping[Holds, str], words: str) -> s
 
 
 def _search_as_sentence(words: str) -> list[str]:
-    """Return figure codes found by reading a question (培训多少场次) as a sentence with a blank."""
+    """Return the statistic codes for a question (培训多少场次), read as a sentence with a blank."""
     text = f"{_HOW_MANY.sub('XX', words)}。"
     return [code for one in name_figures(text) if one.may_be_recorded for code in one.codes[:3]]
 
 
 def _search_by_bigrams(words: str) -> list[str]:
-    """Return the codes of figures that share character pairs with the words, best first."""
+    """Return the codes of statistics that share character pairs with the words, best first."""
     query = _bigrams(_STOP_WORDS.sub("", _HOW_MANY.sub("", words)))
     scores = []
     for place, figure in enumerate(FIGURES):

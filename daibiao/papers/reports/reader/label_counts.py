@@ -1,7 +1,7 @@
-"""Turn a label of the classifier into the counts that it may mean in a clause.
+"""Turn the classifier's label for a number into the statistics that it may mean in its clause.
 
-A label is a figure, a split of a register whose choice the clause names, or a share of an earlier
-number. The codes are the town's, for the paper's whole period; `selection.py` narrows them.
+A label is a statistic, a breakdown of a register whose category the clause names, or a share of an
+earlier number. The codes are the town's, for the paper's whole period; `selection.py` narrows them.
 """
 
 import re
@@ -102,10 +102,10 @@ _WITH_ANOTHER_TIME = lazy_re("[比较].{0,4}(?:季|届|次|月|半年)|环比")
 
 @dataclass(frozen=True)
 class BlankContext:
-    """The text around a number or blank, used to turn a classifier label into figure codes.
+    """The text around a number or blank, used to turn a classifier label into statistic codes.
 
     `clause` runs from the previous number or comma to the next, without the number. `earlier` are
-    the figure codes of the paper's previous numbers, the nearest first.
+    the statistic codes of the paper's previous numbers, the nearest first.
     """
 
     clause: str
@@ -130,10 +130,12 @@ def likely_labels(before: str, unit: str, after: str, title: str, previous: str)
     before, after = _REVIEW_MARK.sub("", before), unit + _REVIEW_MARK.sub("", after)
     ranked = rank_labels(before, after, title=title, previous=previous)
     fitting = [
-        one for one in ranked if one[0] not in BY_CODE or _has_unit(BY_CODE[one[0]].unit, unit)
+        scored
+        for scored in ranked
+        if scored[0] not in BY_CODE or _has_unit(BY_CODE[scored[0]].unit, unit)
     ]
     first, *others = (fitting or ranked)[:MAX_LABELS]
-    return (first, *(one for one in others if one[1] >= MIN_PROBABILITY))
+    return (first, *(scored for scored in others if scored[1] >= MIN_PROBABILITY))
 
 
 def fits_unit(link: Link, unit: str) -> bool:
@@ -141,7 +143,7 @@ def fits_unit(link: Link, unit: str) -> bool:
 
 
 def _has_unit(own: str, written: str) -> bool:
-    """Whether the `written` measure word fits a figure whose unit is `own`.
+    """Whether the `written` measure word fits a statistic whose unit is `own`.
 
     Counts accept many measure words; rates, money and people only their specific ones.
     """
@@ -158,9 +160,9 @@ def _has_unit(own: str, written: str) -> bool:
 
 
 def links_of_label(label: str, blank: BlankContext) -> list[Link]:
-    """Return links to the figures that a classifier label may mean here, the likeliest first.
+    """Return the statistics that a classifier label may mean here, as links, the likeliest first.
 
-    The labels `none` and `plan` give no links.
+    The labels `none` and `plan` give [].
     """
     if any(code.startswith("deputy_reports.") for code in blank.earlier[:1]):
         label = _OF_REPORTS_TO_VOTERS.get(label, label)
@@ -181,7 +183,10 @@ def _codes_of_figure(label: str, blank: BlankContext) -> Iterator[str]:
 
 
 def _level_named(blank: BlankContext) -> list[str]:
-    """Return the figure of the levels that the clause names: 市级人大代表, 市、县两级代表."""
+    """Return [code] for the deputies of the congress levels that the clause names, or [].
+
+    Examples: 市级人大代表, 市、县两级代表.
+    """
     levels = _levels_in(blank.clause)
     if len(levels) == 1:
         return [code for code, level in _LEVEL_OF_CODE.items() if level == levels[0]]
@@ -277,9 +282,9 @@ def _all_inspections(blank: BlankContext) -> list[str]:
 
 
 def share_code_in(part: str, stated: Sequence[str]) -> str:
-    """Return the code of `part` as a share of the first fitting `stated` total.
+    """Return the code of the statistic `part` as a share of the first fitting `stated` total.
 
-    Its register's total is the fallback. Return "" for a rate or an unknown code.
+    The total of its register is the fallback. Return "" for a rate or an unknown code.
     """
     figure = figure_of(part)
     if figure is None or figure.kind is Kind.RATE:
@@ -294,22 +299,22 @@ def _is_whole_of(whole: Figure | None, part: Figure) -> bool:
 
 
 def _usual_whole(part: Figure) -> str:
-    """Return the register's total for the same session, subject and days as the part."""
+    """Return the code of the total that includes `part`, for the same people, session and days."""
     if query := parse_code(part.code) if is_query(part.code) else None:
         kept = {key: values for key, values in query.conditions.items() if key == roster.LEVEL}
         return replace(query, conditions=kept).code
     if part.code.startswith("elections."):
         return "elections.elected" if part.unit == "名" else "elections.voters"
     # The catalogue lists a register's whole before its parts.
-    whole = next((one.code for one in FIGURES if _is_whole_of(one, part)), "")
-    for one in filters_of(part.code):
-        if whole and (one.subject or one.column == TIME):
-            whole = with_filter(whole, one.column.field, one.value)
+    whole = next((figure.code for figure in FIGURES if _is_whole_of(figure, part)), "")
+    for condition in filters_of(part.code):
+        if whole and (condition.subject or condition.column == TIME):
+            whole = with_filter(whole, condition.column.field, condition.value)
     return whole
 
 
 def change_code(code: str, clause: str, unit: str) -> str:
-    """Return the code of a figure's change from last year; "" if compared with another time."""
+    """Return the code of a statistic's change from last year; "" if compared with another time."""
     ways = (FEWER, DROP) if _FELL.search(clause) else (MORE, GROWTH)
     return (
         "" if _WITH_ANOTHER_TIME.search(clause) else f"{code}{AGAINST}{ways[unit in {'%', '％'}]}"

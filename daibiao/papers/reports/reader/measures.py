@@ -1,4 +1,4 @@
-"""Decide what each number of a paragraph measures, and whether that is settled or only offered."""
+"""Decide which statistic each number of a paragraph states, and whether that is certain."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -53,7 +53,7 @@ _AND_OTHERS = frozenset({"加上", "连同", "等"})
 
 @dataclass(frozen=True)
 class _Candidate:
-    """A link to a figure, filtered as the text says. It `is_exact` if no filter was guessed."""
+    """A statistic that a number may mean, filtered as the text says; `is_exact` if not by guess."""
 
     link: Link
     is_exact: bool = False
@@ -65,7 +65,7 @@ class _Candidate:
 
 
 class MeasureReader:
-    """Decides which figure the number in one clause states, or which figures to suggest.
+    """Decides which statistic the number in one clause states, or which ones to suggest.
 
     It uses the clause's words, the classifier's labels and the paragraph's earlier numbers.
     """
@@ -84,10 +84,10 @@ class MeasureReader:
         self._is_label_likely = probability >= LIKELY_PROBABILITY
 
     def read(self, phrase: str, codes: Sequence[str]) -> NumberBinding:
-        """Return the number's binding: its figure if that is certain, or else only suggestions.
+        """Return the number with its statistic if that is certain, or else only with suggestions.
 
         `phrase` is the key under which a choice for this wording may be remembered, and `codes` are
-        the figure codes of the paper's previous numbers, the nearest first.
+        the statistic codes of the paper's previous numbers, the nearest first.
         """
         clause, selection = self._clause, self._clause.selection
         unread = NumberBinding(
@@ -140,7 +140,7 @@ class MeasureReader:
         )
 
     def _derived(self, unread: NumberBinding) -> NumberBinding | None:
-        """Return the binding of a share or a change; None for a count or a catalogued rate."""
+        """Return the number read as a share or a change; None for a count or a predefined rate."""
         derived = read_derived(unread, self._clause, self._labels, self._earlier)
         share = "" if derived and derived.offers else named_share(self._clause, self._earlier)
         rate = BY_CODE.get(self._label)
@@ -156,20 +156,20 @@ class MeasureReader:
         return all(map(is_declared, self._clause.own))
 
     def _named(self, worded: Sequence[str]) -> list[str]:
-        """Return the code of the figure whose exact name is the clause, as a list of at most one.
+        """Return [code] of the statistic whose exact name is the clause, or [].
 
-        The list is empty if the clause also fully matches the wording of a figure in `worded`.
+        The list is also empty if the clause fully matches the wording of a statistic in `worded`.
         """
         is_of_another = worded and self._has_only_declared_words
         return [] if is_of_another else figure_named(self._clause.written)
 
     def _is_not_denied(self, code: str) -> bool:
-        """Whether the classifier predicts this figure, or has no label for it to predict."""
+        """Whether the classifier predicts this statistic, or has no label for it to predict."""
         is_left_alone = is_untaught(code) and self._has_only_declared_words
         return is_left_alone or label_names(self._label, code)
 
     def _remembered(self, phrase: str, worded: Sequence[str]) -> list[str]:
-        """Return [code] if the town's or county's signed papers agree on this phrase, else []."""
+        """Return [code] if earlier signed papers agree on this phrase's statistic, else []."""
         chosen = self._town.remembered.get(phrase, {})
         own, of_county = (
             [without_subject(code) for code, source in chosen.items() if source is wanted]
@@ -180,12 +180,12 @@ class MeasureReader:
             return []
         # 已办结□件 names no register, and goes on with that of the words before it.
         has_noun = any(word.role in {Role.THING, Role.UNKNOWN} for word in self._clause.own)
-        before = [one.code for one in self._earlier.numbers[-1:]] or worded
+        before = [number.code for number in self._earlier.numbers[-1:]] or worded
         is_of_another = before and register_of(codes[0]) not in map(register_of, before)
         return [] if is_of_another and not has_noun else codes
 
     def _worded(self) -> list[str]:
-        """Return the codes whose declared wording matches; the classifier picks among registers."""
+        """Return the codes of the statistics whose declared wording matches the clause."""
         codes, total = match_wordings(self._clause.words), self._earlier.whole
         if total and total.code == _OWN_DEPUTIES:  # 在65名代表中 the women are not of all levels
             codes = [c for c in codes if c.startswith(_OWN_DEPUTIES) or register_of(c) != ROSTER]
@@ -197,7 +197,7 @@ class MeasureReader:
         return [*dict.fromkeys((*named, *rivals))]
 
     def _part_named(self) -> list[str]:
-        """Return the code of the total before 其中, filtered by a category named alone, or [].
+        """Return [code] of the preceding total, filtered by a category named alone, or [].
 
         Example: 收到建议20件，其中道路交通类5件.
         """
@@ -209,7 +209,7 @@ class MeasureReader:
     def _in_order(
         self, confirmed: Sequence[str], worded: Sequence[str], guesses: Sequence[Sequence[Link]]
     ) -> list[Link]:
-        """Return links to the figures that the clause may mean, the likeliest first.
+        """Return the statistics that the clause may mean, as links, the likeliest first.
 
         A likely classifier label comes first, unless a confirmed wording matches. A fully matched
         wording also outranks it if it belongs to the register of the label or of the preceding
@@ -236,7 +236,7 @@ class MeasureReader:
         return [link for link in dict.fromkeys(links) if fits_unit(link, self._clause.slot.unit)]
 
     def _negated(self) -> list[Link]:
-        """Return a link for a negated verb, or []: 未面商 is all records except the 面商 ones."""
+        """Return [link] to the records that a negated verb leaves (未面商: not 面商), or []."""
         negated, words = negated_word(self._clause, self._text), self._clause.words
         if negated is None or negated.role is not Role.ACT:
             return []
@@ -250,14 +250,14 @@ class MeasureReader:
     def _for_its_rows(
         self, link: Link, *, is_confirmed: bool = False, is_measure: bool = False
     ) -> _Candidate:
-        """Return the link filtered by the clause, a named event, the total and the selection.
+        """Return the statistic with all filters from its clause, sentence and headings applied.
 
         A confirmed wording already includes the filters that its clause names, unless `is_measure`
         says that it only identifies what is counted.
         """
         selection, earlier = self._clause.selection, self._earlier
         if link.formula:
-            parts = [selection.narrow(one.key, self._town) for one in link.operands]
+            parts = [selection.narrow(operand.key, self._town) for operand in link.operands]
             narrowed = replace(link, operands=tuple(Operand(code) for code, _ in parts))
             return _Candidate(narrowed, not_narrowed_to=parts[0][1])
         code = said = link.operands[0].key
@@ -275,12 +275,14 @@ class MeasureReader:
         return _Candidate(link_to(code), is_exact, not_narrowed_to)
 
     def _of_selection(self, link: Link) -> list[Link]:
-        """Return the link filtered by the selection only, and again without a guessed time."""
+        """Return the statistic with only the context's filters, with and without a guessed time."""
         if link.formula:
             return []
         own = self._clause.selection
         undated = replace(own, days=own.heading_days, session=None) if own.is_guessed else own
-        return [link_to(one.narrow(link.operands[0].key, self._town)[0]) for one in (own, undated)]
+        return [
+            link_to(rows.narrow(link.operands[0].key, self._town)[0]) for rows in (own, undated)
+        ]
 
     def _as_said(self, code: str) -> str:
         """Return the code with the category and subset filters that the clause itself names."""
@@ -305,17 +307,19 @@ class MeasureReader:
         In 召开座谈会3场，收集意见20条 the opinions are those collected at the forums.
         """
         words = [*self._clause.lead_in, *self._clause.before]
-        own = [one for one in self._clause.before if one.meaning in _OCCASION_WORDS]
-        told = [one.meaning for one in own or words] + ["day"] * self._clause.selection.is_of_a_day
+        own = [word for word in self._clause.before if word.meaning in _OCCASION_WORDS]
+        told = [word.meaning for word in own or words] + [
+            "day"
+        ] * self._clause.selection.is_of_a_day
         meant = {OCCASIONS[meaning, code] for meaning in told if (meaning, code) in OCCASIONS}
-        is_among_others = any(self._text[one.start : one.end] in _AND_OTHERS for one in words)
+        is_among_others = any(self._text[word.start : word.end] in _AND_OTHERS for word in words)
         is_of_one = len(meant) == 1 and not (is_among_others or self._clause.begins_anew)
         return meant.pop() if is_of_one else code
 
     def _is_sure_by_label(self, code: str) -> bool:
-        """Whether the classifier's label alone is enough to highlight this figure.
+        """Whether the classifier's label alone is enough to highlight this statistic.
 
-        It is not if the clause has an unknown word and none of the figure's words.
+        It is not if the clause has an unknown word and none of the statistic's words.
         """
         allowed = frozenset() if "@" in code else words_of_figure(code)[0]
         has_unknown = any(word.role is Role.UNKNOWN for word in self._clause.own)
@@ -327,17 +331,17 @@ class MeasureReader:
         return is_whole and is_plain(self._clause, code, self._earlier.of_statement)
 
     def _with_other_readings(self, settled: NumberBinding, listed: Sequence[str]) -> NumberBinding:
-        """Return the binding with other figures that its wording may mean as `also_true`.
+        """Return the number with the other statistics that its wording may mean as `also_true`.
 
-        They are the `listed` codes, or else the alternative declared for this figure.
+        They are the `listed` codes, or else the alternative declared for its statistic.
         """
         clause = self._clause
         if listed:
-            codes = (one.removeprefix(_EITHER) for one in listed)
+            codes = (code.removeprefix(_EITHER) for code in listed)
             others = tuple(clause.selection.narrow(code, self._town)[0] for code in codes)
             return replace(settled, also_true=others, is_either=listed[0].startswith(_EITHER))
         word, other = AS_TRUE.get(settled.code, ("", ""))
-        is_named = any(one.meaning == word for one in (*clause.lead_in, *clause.before))
+        is_named = any(earlier.meaning == word for earlier in (*clause.lead_in, *clause.before))
         if is_named and not clause.says_whole:
             return replace(settled, also_true=(other,), is_either=True)
         return settled

@@ -1,4 +1,4 @@
-"""Read every number and blank of a paper, alike for filling, renewing and checking."""
+"""Find the statistic behind every number and blank of a paper, to fill, update or check it."""
 
 from bisect import bisect_left
 from collections import Counter
@@ -43,9 +43,9 @@ _TOWNSHIPS = lazy_re("(?:[全我]县共?有?|[县下]辖)$")
 def name_figures(
     text: str, town: TownSetting = NO_TOWN, chosen: Chosen = NONE_CHOSEN
 ) -> tuple[NumberBinding, ...]:
-    """Return the figure that each number and blank of a text means: prose first, then bare cells.
+    """Return each number and blank of a text with the statistic it means: prose, then bare cells.
 
-    Offsets refer to `text` as given, however it is spaced. The filters of a `chosen` figure also
+    Offsets refer to `text` as given, however it is spaced. The filters of a `chosen` statistic also
     apply to the later numbers of its paragraph.
     """
     tidy = tidy_text(text)
@@ -54,11 +54,13 @@ def name_figures(
     bindings = with_cells(words, [*walk.bindings()], walk.paragraphs, town)
     if town.normalize is not str:
         bindings = [_as_township_count(tidy.text, binding) for binding in bindings]
-    return tuple(bindings if tidy.is_as_given else (_as_given(one, tidy) for one in bindings))
+    return tuple(
+        bindings if tidy.is_as_given else (_as_given(binding, tidy) for binding in bindings)
+    )
 
 
 def codes_to_count(bindings: Iterable[NumberBinding]) -> Iterator[str]:
-    """Yield the code of each certain or suggested figure, with the two parts of each rate."""
+    """Yield the code of each certain or suggested statistic, with the two parts of each rate."""
     for binding in bindings:
         yield from binding.codes
         for figure in filter(None, map(figure_of, (binding.code, *binding.also_true))):
@@ -79,11 +81,15 @@ class _PaperWalk:
             town, (self._text.partition("\n")[0], self._carrier.times.year)
         )
         # A paragraph that points back needs more of the earlier ones than their bindings.
-        pointing = (one for one in self.paragraphs if _POINTS_BACK.match(self._text, one.start))
-        self._cached_from = max((one.end for one in pointing), default=0)
+        pointing = (
+            paragraph
+            for paragraph in self.paragraphs
+            if _POINTS_BACK.match(self._text, paragraph.start)
+        )
+        self._cached_from = max((paragraph.end for paragraph in pointing), default=0)
 
     def bindings(self) -> Iterator[NumberBinding]:
-        """Yield a binding for each number and blank, in order; those in headings get no figure."""
+        """Yield each number and blank in order, with its statistic; those in headings get none."""
         done = 0
         for above, paragraph in zip((None, *self.paragraphs), self.paragraphs, strict=False):
             first, last = (bisect_left(self._starts, at) for at in (paragraph.start, paragraph.end))
@@ -97,7 +103,7 @@ class _PaperWalk:
         yield from (NumberBinding(slot=slot, figure=None) for slot in self._slots[done:])
 
     def _read_once(self, paragraph: ScopedParagraph, numbers: range) -> Sequence[NumberBinding]:
-        """Return a paragraph's bindings, from the cache if its words and context are unchanged."""
+        """Return a paragraph's numbers with their statistics, cached by its words and context."""
 
         def read() -> Reading:
             return [*self._read(paragraph, numbers)], self._codes
@@ -119,10 +125,10 @@ class _PaperWalk:
         return bindings
 
     def _without_repeats(self, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
-        """Yield the bindings, clearing the figure of numbers in one sentence that got the same."""
+        """Yield the numbers, making uncertain any that share a statistic within one sentence."""
         document = parse(self._text)
-        keys = [(document.statement_start(one.slot.start), one.best) for one in bindings]
-        uses = Counter(key for key, one in zip(keys, bindings, strict=True) if one.is_likely)
+        keys = [(document.statement_start(number.slot.start), number.best) for number in bindings]
+        uses = Counter(key for key, number in zip(keys, bindings, strict=True) if number.is_likely)
         for key, binding in zip(keys, bindings, strict=True):
             yield replace(binding, figure=None) if uses[key] > 1 else binding
 
@@ -170,7 +176,7 @@ class _PaperWalk:
         self._numbers = earlier.numbers
 
     def _rows_of(self, total: EarlierNumber, paragraph: ScopedParagraph) -> RowSelection:
-        """Return the selection for a paragraph that refers back to a total (在这18件建议中)."""
+        """Return the record filters for a paragraph that refers back to a total (在这18件中)."""
         before = total.binding.selection
         if is_total(total.code) and not before.doubt:
             return paragraph.selection
@@ -184,14 +190,14 @@ class _PaperWalk:
 
 def _total_in(numbers: Sequence[EarlierNumber], unit: str) -> EarlierNumber | None:
     """Return the last total with a compatible measure word, else the first such count, or None."""
-    alike = (one for one in numbers if unit_score(unit, (one.binding.slot.unit,)))
-    counts = [one for one in alike if one.whole is None and figure_of(one.code)]
-    totals = [one for one in counts if is_total(base_of(one.code))]
+    alike = (number for number in numbers if unit_score(unit, (number.binding.slot.unit,)))
+    counts = [number for number in alike if number.whole is None and figure_of(number.code)]
+    totals = [count for count in counts if is_total(base_of(count.code))]
     return next(reversed(totals or counts[:1]), None)
 
 
 def _as_repeat(binding: NumberBinding, numbers: Sequence[EarlierNumber]) -> NumberBinding:
-    """Return the binding of the blank in 这XX件, which counts what an earlier number does."""
+    """Return a back reference (这XX件) with the earlier total's statistic as first suggestion."""
     total = _total_in(numbers, binding.slot.unit)
     if total is None:
         return replace(binding, figure=None)
@@ -209,9 +215,10 @@ def _without_numbers(text: str, slots: Sequence[Slot]) -> str:
 
 
 def _as_township_count(text: str, binding: NumberBinding) -> NumberBinding:
-    """Rebind the 12 of 全县12个乡镇 to the number of townships; return any other binding as is.
+    """Return the number read as the count of a county's townships, if it is that; else unchanged.
 
-    No town's paper has this figure. 10个乡镇、2个街道 is left alone, since each is only a part.
+    An example is 全县12个乡镇. No town's paper has this statistic. 10个乡镇、2个街道 is left alone,
+    since each is only a part.
     """
     slot = binding.slot
     behind = text[slot.end - len(slot.unit) :]

@@ -1,4 +1,4 @@
-"""Keep the reading of each paragraph, so that an edit has only its own paragraph read again."""
+"""Cache the statistics found in each paragraph, so that only edited paragraphs are read again."""
 
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import replace
@@ -15,14 +15,14 @@ _readings: LruCache[tuple[Names, int, Reading]] = LruCache(MAX_PARAGRAPHS)
 
 
 class ParagraphCache:
-    """Caches the bindings of each paragraph of a paper; `context` is part of every key."""
+    """Caches each paragraph's numbers with their statistics; `context` is part of every key."""
 
     def __init__(self, town: TownSetting, context: Hashable) -> None:
         self._names = town.names
         self._paper = id(town.names), repr(replace(town, names={})), context
 
     def get(self, paragraph: Hashable, start: int, read: Callable[[], Reading]) -> Reading:
-        """Return a paragraph's bindings, shifted to offset `start`; call `read` on a cache miss."""
+        """Return a paragraph's cached numbers, moved to offset `start`; call `read` on a miss."""
         key = self._paper, paragraph
         _, then, (bindings, codes) = _readings.get(key, lambda: (self._names, start, read()))
         return [_moved(one, start - then) for one in bindings], codes

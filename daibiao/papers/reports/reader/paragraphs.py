@@ -1,4 +1,4 @@
-"""Give each paragraph the selection of its paper's title and of the headings over it."""
+"""Give each paragraph the record filters that its paper's title and the headings above it imply."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -52,7 +52,7 @@ class _OpenHeading(NamedTuple):
 
 
 def paragraphs_of(text: str, carrier: SelectionCarrier) -> Iterator[ScopedParagraph]:
-    """Yield each body paragraph, without any run-in heading, with its headings' selection.
+    """Yield each body paragraph, without any run-in heading, with its headings' record filters.
 
     `text` still has its numbers and blanks, which distinguish a short line from a heading.
     """
@@ -90,14 +90,14 @@ def _day_of_news_item(carrier: SelectionCarrier, start: int, end: int) -> str:
     stop = carrier.text.find("。", start, end)
     words = carrier.words(start, end if stop < 0 else stop)
     dated = (
-        carrier.times.after_time(RowSelection(), one) for one in words if one.role is Role.WHEN
+        carrier.times.after_time(RowSelection(), word) for word in words if word.role is Role.WHEN
     )
-    day = next((one.days for one in dated if one.is_of_a_day), "")
+    day = next((selection.days for selection in dated if selection.is_of_a_day), "")
     return "" if day and _WHOLE_YEAR.search(carrier.text) else day
 
 
 def _style_under(stack: Sequence[_OpenHeading], style: str, line: str) -> str:
-    """Return a heading's numbering style, with "+" added where numbering restarts under a plan.
+    """Return a heading's numbering style, plus "+" if numbering restarts in a section on plans.
 
     一、监督 below 二、明年的重点工作 is a deeper level.
     """
@@ -107,8 +107,8 @@ def _style_under(stack: Sequence[_OpenHeading], style: str, line: str) -> str:
 
 
 def _enclosing(stack: list[_OpenHeading], style: str) -> list[_OpenHeading]:
-    """Return the headings that stay open when one of this style begins."""
-    styles = [one.style for one in stack]
+    """Return the headings of `stack` that enclose a new heading with this numbering style."""
+    styles = [heading.style for heading in stack]
     if style in styles:
         return stack[: styles.index(style)]
     return stack if style else []
@@ -138,7 +138,7 @@ def _of_paper(carrier: SelectionCarrier) -> RowSelection:
 def _below_title(
     carrier: SelectionCarrier, paper: RowSelection, start: int, end: int
 ) -> RowSelection:
-    """Return the selection that a paper's title sets for the whole text.
+    """Return the record filters that a paper's title sets for the whole text.
 
     A year in the title is ignored, and so is a session unless the title has 建议: they may only say
     when the paper is read out.
@@ -155,9 +155,10 @@ def _below_title(
 def _below_heading(
     carrier: SelectionCarrier, above: RowSelection, start: int, end: int
 ) -> RowSelection:
-    """Return the selection for the text under a heading, from the times and names in it.
+    """Return the record filters for the text under a heading, from the times and names in it.
 
-    A heading may also mark plans or another body's work. Its other words are mostly slogans.
+    A heading may also introduce future plans or another body's work. Its other words are mostly
+    slogans.
     """
     heading, frame = carrier.text[start:end].strip(), carrier.town.frame
     below, words = above, carrier.words(start, end)

@@ -1,4 +1,4 @@
-"""The words around a number, as a key that identifies it in another report."""
+"""Turn the words around a number into a key that identifies the same number in another report."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -43,7 +43,7 @@ def _context(text: str, slot: Slot, previous: int, following: int) -> SlotContex
 
 
 class ChoiceSource(StrEnum):
-    """Who chose a figure for a phrase."""
+    """Who chose a statistic for a phrase: this office, another town, or an unsigned paper."""
 
     OWN = "上次选的"
     COUNTY = "本县其他乡镇选过"

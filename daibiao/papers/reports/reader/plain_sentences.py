@@ -1,4 +1,4 @@
-"""Decide whether a number's statement is so plain that its figure may be written in unseen."""
+"""Decide whether a number's sentence is so simple that it may be filled in without review."""
 
 from collections.abc import Sequence
 
@@ -31,7 +31,7 @@ _REMARK = lazy_re(
 
 
 def is_plain(clause: NumberClause, code: str, counted: Sequence[EarlierNumber]) -> bool:
-    """Whether a number's sentence is so simple that its figure can be filled in without review.
+    """Whether a number's sentence is so simple that its value can be filled in without review.
 
     Every word so far must be known, and none may limit the records counted. `counted` are the
     sentence's earlier numbers.
@@ -46,19 +46,19 @@ def is_plain(clause: NumberClause, code: str, counted: Sequence[EarlierNumber]) 
         return False
     first = _fresh_start(clause)
     lead_in = [word for word in clause.lead_in if word.start >= first]
-    counted = [one for one in counted if one.start >= first]
+    counted = [number for number in counted if number.start >= first]
     since = counted[-1].start if counted else first
     stops = [word.start for word in lead_in if word.start > since and word.role is Role.CLAUSE]
-    unnumbered = [one for one in lead_in if not counted or (stops and one.start > stops[0])]
+    unnumbered = [word for word in lead_in if not counted or (stops and word.start > stops[0])]
     if meanings_of(unnumbered) - words_of_figure(code)[0] - USUAL_ACTORS:
         return False
     return all(map(is_declared, lead_in)) and all(
-        _leaves_whole(one, clause, code) for one in counted
+        _leaves_whole(number, clause, code) for number in counted
     )
 
 
 def is_qualified(clause: NumberClause, text: str, names: Names) -> bool:
-    """Whether 各 or a remark after the number suggests that it is not the full total."""
+    """Whether "each" (各) or a remark after the number suggests that it is not the full total."""
     statement = [*clause.lead_in, *clause.own]
     is_of_each = any(word.role is Role.TOWN and text[word.start] == "各" for word in statement)
     if is_of_each and _SUMS.isdisjoint(word.meaning for word in statement):
@@ -71,7 +71,10 @@ def is_qualified(clause: NumberClause, text: str, names: Names) -> bool:
 
 
 def _fresh_start(clause: NumberClause) -> int:
-    """Return the offset of the sentence's last 全镇, or 全年 with no new actor; else 0."""
+    """Return the offset of the sentence's last "whole town" or "whole year", else 0.
+
+    "Whole year" (全年) does not count after a word that may name another actor.
+    """
     words = [*clause.lead_in, *clause.before]
     first, has_other_actor = 0, False
     for word in words:

@@ -1,4 +1,4 @@
-"""The rows that a text speaks of at one point, and figures as counted for those rows."""
+"""The record filters that a text implies at one point, and how they narrow a statistic's code."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -83,7 +83,7 @@ class RowSelection:
 
     @property
     def narrows(self) -> bool:
-        """Whether any filter or doubt applies beyond the paper's subject and period."""
+        """Whether the text adds any filter or doubt to those of the paper as a whole."""
         return bool(self.days or self.session or self.names or self.doubt)
 
     @property
@@ -91,7 +91,7 @@ class RowSelection:
         return "." in self.days and not is_counted_apart(self.days)
 
     def narrow(self, code: str, town: TownSetting) -> tuple[str, str]:
-        """Return the code with these filters, and the name of any that could not be applied."""
+        """Return the statistic code with these filters, and the name of any that did not apply."""
         counted, sign, other = code.partition(AGAINST)
         if sign:
             counted, left = self.narrow(counted, town)
@@ -108,7 +108,7 @@ class RowSelection:
         return own or code, of_names or of_time if own else self.subject.kind.pronoun
 
     def _in_its_time(self, code: str, town: TownSetting) -> tuple[str, str]:
-        """Return the code limited to the session or days, and 这段时间 if that failed, else "".
+        """Return the code limited to the session or days, and words for a time that failed, or "".
 
         The session takes precedence, since not all of its records carry its date.
         """
@@ -147,40 +147,46 @@ class RowSelection:
         return code, left
 
     def as_chosen(self, code: str, town: TownSetting) -> RowSelection:
-        """Return a selection with the filters of a figure that somebody chose for a number."""
+        """Return the filters of the statistic `code`, which somebody chose for a number."""
         code, subject = code.partition(AGAINST)[0], subject_of(code)
         if figure_of(code) is None or is_of_stocks(code):
             return self
         filters = [] if is_query(code) else filters_of(code)
         whole = require_figure(base_of(parts_of(code)[0]))
-        named = (Named(name_kind_of(whole, one.column), one.value) for one in filters)
+        named = (
+            Named(name_kind_of(whole, condition.column), condition.value) for condition in filters
+        )
         is_session = subject is not None and subject.kind is SubjectKind.SESSION
         return RowSelection(
             days=_days_of_code(code, town),
             session=subject if is_session else None,
             subject=None if is_session else subject,
-            names=tuple((one,) for one in named if one.kind in OWNERS),
+            names=tuple((name,) for name in named if name.kind in OWNERS),
             is_guessed=self.is_guessed,
             heading_days=self.heading_days,
         )
 
 
 def _filters_for(code: str, name: Name) -> Iterator[tuple[str, str]]:
-    """Yield (column, value) for each column by which the figure can be filtered to this name."""
+    """Yield (column, value) for each column by which the statistic can be filtered to this name."""
     if is_query(code):
         return
     figure = require_figure(base_of(parts_of(code)[0]))
     for named in name:
         if named.kind == TOWNSHIP.field:
             yield TOWNSHIP.field, named.value
-        columns = (one for one in filter_columns(figure) if name_kind_of(figure, one) == named.kind)
+        columns = (
+            column
+            for column in filter_columns(figure)
+            if name_kind_of(figure, column) == named.kind
+        )
         yield from ((column.field, named.value) for column in columns)
 
 
 def _for_named_subject(code: str, name: Name, town: TownSetting) -> str:
-    """Return the code counted for the one deputy, group or home that `name` means, or "".
+    """Return the statistic code limited to the one deputy, group or home that `name` means, or "".
 
-    This also works for figures that have no column for the name.
+    This also works for statistics that have no column for the name.
     """
     records = [named for named in name if named.kind in SUBJECT_KINDS and named.key]
     if len(records) != 1:
@@ -189,10 +195,12 @@ def _for_named_subject(code: str, name: Name, town: TownSetting) -> str:
 
 
 def _days_of_code(code: str, town: TownSetting) -> str:
-    """Return the range of days to which a figure code is limited; "" for the whole period."""
+    """Return the range of days to which a statistic code is limited; "" for the whole period."""
     query = parse_code(without_subject(code)) if is_query(code) else None
     if query is None:
-        return next((one.value for one in filters_of(code) if one.column == TIME), "")
+        return next(
+            (condition.value for condition in filters_of(code) if condition.column == TIME), ""
+        )
     if query.days:
         return query.days
     ranges = query.conditions.get(query.register.source.day, ())
@@ -203,12 +211,12 @@ def _days_of_code(code: str, town: TownSetting) -> str:
 
 
 def for_session(code: str, session: Subject) -> str:
-    """Return the code limited to one congress session; "" if its records have no session."""
+    """Return the statistic code limited to one congress session; "" if its records have none."""
     return of_subject(code.replace(_SUBMITTED_IN_SESSION, ""), session)
 
 
 def in_days(code: str, stretch: str, period: Period | None) -> str:
-    """Return the code with its range of days replaced by `stretch`; "" if it has no dates."""
+    """Return the statistic code with `stretch` as its range of days; "" if it has no dates."""
     counted, sign, other = code.partition(AGAINST)
     if other.startswith(SHARE_OF):
         other = SHARE_OF + in_days(other.removeprefix(SHARE_OF), stretch, period)

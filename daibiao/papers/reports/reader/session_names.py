@@ -1,4 +1,4 @@
-"""Find the words that name one session: 四次会议, 十八届人大七次会议."""
+"""Find the names of single congress sessions in a text: 四次会议, 十八届人大七次会议."""
 
 import re
 from collections.abc import Iterator
@@ -35,6 +35,6 @@ def sessions_named_in(text: str) -> list[str]:
 
 
 def is_same_session(words: str, title: str) -> bool:
-    """Whether 七次会议 or 十八届七次会议 can be the session with this title."""
+    """Whether a session's short name (七次会议) has the same ordinals as the end of `title`."""
     numbers, own = ([*map(to_number, _ORDINAL.findall(one))] for one in (words, title))
     return bool(numbers) and own[-len(numbers) :] == numbers

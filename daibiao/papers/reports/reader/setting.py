@@ -1,4 +1,4 @@
-"""What is known of a paper and its town before its words are read."""
+"""The context for reading a paper's numbers: its period, and its town's names and sessions."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
@@ -13,11 +13,11 @@ from daibiao.text.prose.lexicon.vocabulary import NameIndex, Names
 
 @dataclass(frozen=True, kw_only=True)
 class CountedYears:
-    """The years or months that a paper's figures cover; by default, the year it reports on.
+    """The years or months that a paper's statistics cover; by default, the year it reports on.
 
-    `year` is None for an earlier year's paper that is being renewed. `years` are the first and the
+    `year` is None for an earlier year's paper that is being updated. `years` are the first and the
     last of a period of several, and `months` those of a half or a quarter, as 7-9. A paper that
-    `reviews_term` describes a whole term of office, although its figures are for one year.
+    `reviews_term` describes a whole term of office, although its statistics are for one year.
     """
 
     year: int | None = None
@@ -29,11 +29,11 @@ class CountedYears:
 
 @dataclass(frozen=True, kw_only=True)
 class TownSetting:
-    """What the reader knows of a town: its names of places and people, sessions and period.
+    """The context for reading a paper's numbers: the town's names, sessions and the period.
 
     Record keys in codes are relative to `key_origin`. `chair` is the chairperson's name, and
     `term_began` the first day of the congress's term. A paper on one session, deputy, group or home
-    has that `subject`. `remembered` are the figures that people chose for wordings before.
+    has that `subject`. `remembered` are the statistics that people chose for wordings before.
     `normalize` rewrites a county's wording as a town's, without moving a character.
     """
 

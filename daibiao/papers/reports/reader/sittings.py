@@ -1,4 +1,4 @@
-"""Find the session that a text names or, in last year's report, the one a year after it."""
+"""Find the congress session that a text names or, in last year's report, the one a year later."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,4 +1,4 @@
-"""Apply the words that name a time or a session to a selection."""
+"""Turn the words that name a time or a congress session into record filters."""
 
 import re
 from dataclasses import replace
@@ -60,12 +60,12 @@ def span_of(words: str, year: int, today: date | None = None) -> Period | None:
     since, *until = _UNTIL.split(words, maxsplit=1)
     if not (until and read_period(since).names_a_year):
         return None
-    start, end = (span_of(one or "今年", year) for one in (since, until[0]))
+    start, end = (span_of(bound or "今年", year) for bound in (since, until[0]))
     return Period(start.first, end.last) if start and end and start.first <= end.last else None
 
 
 class TimeReader:
-    """Applies the dates and session names of one text to a `RowSelection`.
+    """Applies the dates and session names of one text to record filters (`RowSelection`).
 
     `session_names` maps the end offset of each session name to its match.
     """
@@ -157,9 +157,10 @@ class TimeReader:
         return self._day_named(written) if frame.year else None
 
     def _days_in_term(self, word: Word, written: str, years: tuple[int, int]) -> str | None:
-        """In a paper on several years, return "" for all of them, THIS_YEAR for the last, or None.
+        """Return the days that a word names in a paper on several years.
 
-        The last year has to be named: 全年 may mean any of them.
+        That is "" for all the years, THIS_YEAR for the last, or else None. The last year has to be
+        named: 全年 may mean any of them.
         """
         is_term = is_several_years(word) and names_years(self._text, word, years)
         is_term = is_term or first_of_years(word, written, years[1]) == years[0]
@@ -170,7 +171,7 @@ class TimeReader:
         return THIS_YEAR if is_last_year else None
 
     def _day_named(self, written: str) -> str | None:
-        """Return 8.15 for 8月15日, and 3.4-3.5 for 3月4日至5日."""
+        """Return a written date or range as month.day (3月4日至5日 as 3.4-3.5), or None."""
         parsed = read_text(written)
         if parsed.rest or any(day.year not in {None, self.year} for day in parsed.days):
             return None
@@ -178,14 +179,16 @@ class TimeReader:
         return days if is_stretch(days) else None
 
     def _since_session(self, number: str) -> str | None:
-        """Return the days meant by 某次会议以来: "" for the paper's period, None if unknown.
+        """Return the days meant by "since session N": "" for the paper's period, None if unknown.
 
         A report's year runs from session to session, so only a session over a year before the
         period gives a longer range.
         """
         period = self._town.period
         days = [
-            one.day for one in self._town.sittings if is_same_session(number, f"{one.number}次")
+            sitting.day
+            for sitting in self._town.sittings
+            if is_same_session(number, f"{sitting.number}次")
         ]
         if days and period and days[-1] < period.a_year_earlier.first:
             return f"{SINCE}{days[-1]}"
@@ -193,7 +196,7 @@ class TimeReader:
         return None if is_same_session(number, "一次") and not is_of_period else ""
 
     def after_session(self, selection: RowSelection, word: Word) -> RowSelection:
-        """Return the selection limited to the congress session that a word refers to.
+        """Return the record filters limited to the congress session that a word refers to.
 
         The session is identified by its number, by its month, or as the one named last.
         """
@@ -201,14 +204,14 @@ class TimeReader:
             return self._in_session(selection, self._sittings_named(named), named[0])
         held, month = self._town.sittings_of_period, selection.days.partition(".")[0]
         if selection.other_time == OUTSET:
-            early = [one for one in held if one.day.month in _FIRST_MONTHS]
+            early = [sitting for sitting in held if sitting.day.month in _FIRST_MONTHS]
             return self._in_session(selection, early, OUTSET)
-        if len(of_month := [one for one in held if str(one.day.month) == month]) == 1:
+        if len(of_month := [sitting for sitting in held if str(sitting.day.month) == month]) == 1:
             return self._in_session(selection, of_month, "")
         this = _THIS_SESSION.search(self._text, max(0, word.start - _MAX_POINTING_CHARS), word.end)
         if selection.session or this is None:
             return selection
-        earlier = [one for end, one in self.session_names.items() if end < word.start]
+        earlier = [name for end, name in self.session_names.items() if end < word.start]
         meant = self._sittings_named(earlier[-1]) if earlier else held
         return self._in_session(selection, meant, this[0])
 
@@ -220,9 +223,13 @@ class TimeReader:
         town, held = self._town, self._town.sittings_of_period
         if named["term"] and town.period:
             sitting = resolve_sitting(named, town.sittings, town.period.last)
-            return [one for one in held if one == sitting]
+            return [recorded for recorded in held if recorded == sitting]
         held = held if town.frame.year else []
-        return [one for one in held if is_same_session(named[0], f"{one.term}届{one.number}次")]
+        return [
+            recorded
+            for recorded in held
+            if is_same_session(named[0], f"{recorded.term}届{recorded.number}次")
+        ]
 
     def _in_session(
         self, selection: RowSelection, meant: list[NamedSession], words: str

@@ -1,4 +1,4 @@
-"""The names that a town's reports may mention: places, people, groups, offices and projects.
+"""Load the names that a town's reports may mention: places, people, groups, offices and projects.
 
 The values of free-text columns (缺劳力, 想学果树修剪, 律师) get aliases too: clerks reuse a few
 such values, and a report words them slightly differently.
@@ -69,7 +69,7 @@ def value_aliases(kind: str, values: Iterable[str]) -> Iterator[tuple[str, Named
 
 
 def _variants(value: str) -> set[str]:
-    """Other ways to say a value: 改造房屋 and 房屋改造 for 希望改造房屋."""
+    """Return the ways to write a free-text value: 改造房屋 and 房屋改造 for 希望改造房屋."""
     variants = {value, _HOW_MUCH.sub("", value)}
     for shorter in (_WISHING, _FROM):
         variants |= {shorter.sub("", variant) for variant in variants}
@@ -149,7 +149,7 @@ def _stored_names(
 
 
 def _home_aliases(home: str) -> Iterable[str]:
-    """How texts call a home: 下滩村人大代表之家, 下滩村代表之家, 下滩村."""
+    """Return the names that a text may use for a deputies' home: 下滩村代表之家, 下滩村."""
     short = home.removesuffix(HOME).removesuffix("人大")
     if not short:
         return (home,)
@@ -161,7 +161,7 @@ def _home_aliases(home: str) -> Iterable[str]:
 
 
 def _group_aliases(name: str) -> Iterator[str]:
-    """How texts call a group: 桐峪片区代表小组, 桐峪片区; 果品代表小组, 果品小组."""
+    """Yield the names that a text may use for a deputies' group: 桐峪片区代表小组, 桐峪片区."""
     yield from dict.fromkeys((name, name.replace("代表小组", "小组")))
     short = name.removesuffix("小组").removesuffix("代表").removesuffix("人大")
     if short.endswith(_AREAS) and len(short) > SHORT_NAME_CHARS:

@@ -1,4 +1,4 @@
-"""Match the words of a clause with the wordings that the figures declare (`figures/words.py`)."""
+"""Match a clause's words with the wordings declared for each statistic (`figures/words.py`)."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -55,7 +55,7 @@ _SAME_MEASURE = (
 
 @dataclass(frozen=True, kw_only=True)
 class FigureWording:
-    """A pattern of words by which a clause is recognised as stating a figure.
+    """A pattern of words by which a clause is recognised as stating a statistic.
 
     One word of each set is required: of `near` at the number, of `context` there or earlier in the
     paragraph, of `recent` in the last clauses. Words in `also` are allowed, and those in `never`
@@ -110,7 +110,7 @@ def _load_wordings() -> Iterator[FigureWording]:
 
 
 def parse_wording(figure: Figure, line: str) -> FigureWording:
-    """Parse a line that declares a figure's wording. Raises ValueError if it can never match."""
+    """Parse a line that declares a statistic's wording. Raises ValueError if it can never match."""
     words = line.split()
     code = figure.code + (words.pop(0) if line.startswith("@") else "")
     units = words.pop(0).strip("[]") if words[0].startswith("[") else figure.unit
@@ -122,7 +122,7 @@ def parse_wording(figure: Figure, line: str) -> FigureWording:
     wording = FigureWording(
         code=code,
         units=tuple(units.split("/")),
-        near=tuple(frozenset(one.split("/")) for one in required if one[0] not in "~<-"),
+        near=tuple(frozenset(word.split("/")) for word in required if word[0] not in "~<-"),
         context=marked("~"),
         recent=marked("<"),
         also=figure.words.also
@@ -166,10 +166,10 @@ def unit_score(unit: str, units: tuple[str, ...]) -> float:
 
 
 def match_wordings(words: ClauseWords, *, needs_context: bool = True) -> list[str]:
-    """Return the codes of the figures whose wording best matches all words; several in a tie.
+    """Return the codes of the statistics whose wording best matches all words; several in a tie.
 
-    A word that names a category of the figure's register adds a filter. Without `needs_context`, a
-    word that a wording expects earlier in the paragraph may be missing.
+    A word that names a category of the statistic's register adds a filter. Without `needs_context`,
+    a word that a wording expects earlier in the paragraph may be missing.
     """
     scores: dict[str, tuple[float, bool]] = {}
     for wording in WORDINGS:
@@ -186,11 +186,11 @@ def match_wordings(words: ClauseWords, *, needs_context: bool = True) -> list[st
 
 def _score(wording: FigureWording, words: ClauseWords, *, needs_context: bool) -> float:
     unit = unit_score(words.unit, wording.units)
-    if not unit or not any(one & (words.own or words.beside) for one in wording.near):
+    if not unit or not any(required & (words.own or words.beside) for required in wording.near):
         return 0
-    near = [_score_word(one, words, 0) for one in wording.near]
-    recent = [_score_word(one, words, RECENT_CLAUSES) for one in wording.recent]
-    context = [_score_word(one, words, len(words.earlier)) for one in wording.context]
+    near = [_score_word(required, words, 0) for required in wording.near]
+    recent = [_score_word(required, words, RECENT_CLAUSES) for required in wording.recent]
+    context = [_score_word(required, words, len(words.earlier)) for required in wording.context]
     is_complete = all((*near, *recent)) and (all(context) or not needs_context)
     return unit + sum((*near, *recent, *context)) if is_complete else 0
 
@@ -206,15 +206,19 @@ def _score_word(required: Meanings, words: ClauseWords, reach: int) -> float:
 
 def _match_sum(words: ClauseWords) -> list[str]:
     """Return the code of a sum if one number covers several types (视察、调研9次), else []."""
-    alone = (one for one in WORDINGS if one.code in SUBSETS and len(one.near) == 1)
-    named = [one for one in alone if one.near[0] & words.own and unit_score(words.unit, one.units)]
-    allowed = frozenset[str]().union(*(one.allowed for one in named))
-    code = AND.join(dict.fromkeys(one.code for one in named))
+    alone = (wording for wording in WORDINGS if wording.code in SUBSETS and len(wording.near) == 1)
+    named = [
+        wording
+        for wording in alone
+        if wording.near[0] & words.own and unit_score(words.unit, wording.units)
+    ]
+    allowed = frozenset[str]().union(*(wording.allowed for wording in named))
+    code = AND.join(dict.fromkeys(wording.code for wording in named))
     return [code] if AND in code and words.own <= allowed and figure_of(code) else []
 
 
 def with_choices(code: str, meanings: Iterable[str]) -> str:
-    """Return the code filtered by the category values that the words name; "" if it cannot be."""
+    """Return the statistic code filtered by the categories that the words name; "" on failure."""
     by_field: dict[str, list[str]] = {}
     for word in sorted(meanings):
         choices = [] if AGAINST in code else _choices_called(base_of(parts_of(code)[0]), word)
@@ -237,7 +241,7 @@ def _choices_called(code: str, word: str) -> list[tuple[str, str]]:
 
 
 def with_labels(code: str, text: str) -> str:
-    """Return the code filtered by a category whose display label occurs in the text, if any."""
+    """Return the statistic code filtered by a category whose label occurs in the text, if any."""
     figure = require_figure(base_of(parts_of(code)[0]))
     for column in filter_columns(figure):
         choices = column.choices.choices if column.choices and column != TIME else ()
@@ -253,7 +257,7 @@ def _is_named(label: str, text: str, figure_name: str) -> bool:
 
 
 def among_named(code: str, text: str) -> str:
-    """Return the code narrowed to a subset that the text names, such as 联系户; "" if none."""
+    """Return the statistic code narrowed to a subset that the text names (联系户); "" if none."""
     named = (name for name, pattern in _AMONG.items() if pattern.search(text))
     narrowed = (with_filter(code, AMONG.field, name) for name in named if not is_query(code))
     return next(filter(None, narrowed), "")
@@ -261,20 +265,20 @@ def among_named(code: str, text: str) -> str:
 
 @cache
 def words_of_figure(code: str) -> tuple[Meanings, Meanings]:
-    """Return the words that some wording of the figure allows, and those that one forbids."""
+    """Return the words that some wording of the statistic allows, and those that one forbids."""
     bases = {base_of(part) for part in parts_of(code)}
-    own = [one for one in WORDINGS if one.code == code or one.code in bases]
-    allowed = frozenset[str]().union(*(one.allowed for one in own))
-    return allowed, frozenset[str]().union(*(one.never for one in own)) - allowed
+    own = [wording for wording in WORDINGS if wording.code == code or wording.code in bases]
+    allowed = frozenset[str]().union(*(wording.allowed for wording in own))
+    return allowed, frozenset[str]().union(*(wording.never for wording in own)) - allowed
 
 
 def confirmed_figures(clause: str) -> Sequence[str]:
-    """Return the figure codes that `confirmed.tsv` lists for a clause with □ for its number."""
+    """Return the statistic codes that `confirmed.tsv` lists for a clause with □ for its number."""
     return next((codes for pattern, codes in CONFIRMED if pattern.search(clause)), ())
 
 
 def figure_named(clause: str) -> list[str]:
-    """Return [code] if a clause is just the name and unit of a figure without wordings, else []."""
+    """Return [code] if a clause is just the name and unit of a statistic without wordings."""
     name, _, unit = clause.partition("□")
     figure = figure_with_own_name(name) if len(name) >= MIN_NAME_CHARS else None
     is_named = figure and (figure.name, figure.unit) == (name, unit) and not figure.words.wordings
@@ -282,12 +286,12 @@ def figure_named(clause: str) -> list[str]:
 
 
 def label_names(label: str, code: str) -> bool:
-    """Return whether the classifier's label stands for this figure, or for a part of a sum."""
+    """Return whether the classifier's label stands for this statistic, or for a part of a sum."""
     family = _FAMILIES.get(label)
     return label in map(base_of, parts_of(code)) or bool(family and family.match(code))
 
 
 def is_untaught(code: str) -> bool:
-    """Return whether `code` is a catalogue figure for which the classifier has no label."""
+    """Return whether `code` is a predefined statistic for which the classifier has no label."""
     labels = load_model().labels if code in BY_CODE else [code]
     return not (code in labels or any(family.match(code) for family in _FAMILIES.values()))

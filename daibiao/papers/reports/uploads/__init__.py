@@ -1,1 +1,1 @@
-"""The rules that turn an uploaded text into this year's (`renewing/`)."""
+"""The rules that update an uploaded past report for this year (`renewing/`)."""

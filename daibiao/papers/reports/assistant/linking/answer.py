@@ -1,4 +1,7 @@
-"""Turn a model's answer into links. Nothing in it is trusted: its values only point at ours."""
+"""Parse a model's reply into links, which say what recorded value each number of a paper means.
+
+The reply is not trusted: its values only serve to identify values in the records.
+"""
 
 import re
 import unicodedata
@@ -77,9 +80,10 @@ class _Dropped(Exception):
 
 
 class _Line(NamedTuple):
-    """One parsed line of the reply: a blank's number, the cited facts' numbers and the value.
+    """One parsed line of a model's reply: a blank's number, the citation numbers and the value.
 
-    `facts` is empty for a query or for 无 (no fact has the value), and None if the line is cut off.
+    `facts` is empty for a query or for 无 (the records lack the value), and None if the line is cut
+    off.
     """
 
     blank: int
@@ -90,10 +94,10 @@ class _Line(NamedTuple):
 
 @dataclass(frozen=True)
 class LinkAnswer:
-    """What a model's reply gave: `links` by the key of each value, and remarks on sentences.
+    """A model's parsed review: the recorded value that each number means, and its remarks.
 
-    `readings` maps the key of every sentence sent to its remark, or to "". `dropped_at` quotes the
-    blanks of the ignored lines, by their fault.
+    `links` is keyed by each number's key. `readings` maps the key of every sentence sent to its
+    remark, or to "". `dropped_at` quotes the blanks of the ignored lines, by their fault.
     """
 
     links: dict[str, Link] = field(default_factory=dict)
@@ -135,7 +139,10 @@ def _listed(blanks: Sequence[str]) -> str:
 
 
 def read_link_answer(answer: str, questions: LinkQuestions, reader: PaperReader) -> LinkAnswer:
-    """Parse a model's reply into links and remarks on the current text. Raises UnusableAnswer."""
+    """Parse a model's review into the recorded value of each number, and remarks on sentences.
+
+    Raises UnusableAnswer.
+    """
     lines, others = _split_answer(answer)
     _require_same_paper(lines, questions)
     remarks = remarks_by_key(others, questions.sentences)
@@ -149,7 +156,7 @@ def read_link_answer(answer: str, questions: LinkQuestions, reader: PaperReader)
     dropped = Counter(fault for _, fault in faults)
     unfitting = sum(dropped[fault] for fault in _UNFITTING)
     if unfitting > max(MAX_UNFITTING_LINES, MAX_UNFITTING_SHARE * len(lines)):
-        reasons = "；".join(f"{dropped[one]}行{one}" for one in _UNFITTING if dropped[one])
+        reasons = "；".join(f"{dropped[fault]}行{fault}" for fault in _UNFITTING if dropped[fault])
         raise UnusableAnswer(
             f"答复的{len(lines)}行里有{unfitting}行对不上（{reasons}），其余的也不可靠，整份没有采用。"
             "请重新复制、发送，或者换一个大模型。"
@@ -165,7 +172,7 @@ def read_link_answer(answer: str, questions: LinkQuestions, reader: PaperReader)
 
 
 def _quote(blank: int, questions: LinkQuestions, reader: PaperReader) -> str:
-    """Return the blank's number, with its words if the paper has it."""
+    """Return a blank's number for a message, followed by the paper's words there, if found."""
     with suppress(_Dropped):
         place = reader.places[_key_of(blank, questions, reader)]
         before = re.split("[，；：、]", place.sentence.text[: place.mention.start])[-1]
@@ -226,7 +233,7 @@ def _count_queries(lines: Sequence[_Line], reader: PaperReader) -> dict[str, Lin
 
 
 def _counted_link(link: Link | None, records: ComparedRecords) -> tuple[Link, AnswerFault | None]:
-    """Return the link to store for a query, and the fault if it is invalid or has no count.
+    """Return the link to store for a model's query, and the fault if it gave no count.
 
     A failed query gets an empty link, so that the program's own guess does not fill the blank.
     """
@@ -331,7 +338,7 @@ def _link_of(
 
 
 def _day_link(written: Sequence[ValueMention], cited: Sequence[_Values]) -> Link:
-    days = [one for one in written if one.time]
+    days = [mention for mention in written if mention.time]
     if len(days) != 1:
         raise _Dropped(AnswerFault.OTHER_KIND)
     fitting = {
@@ -366,9 +373,10 @@ def _amount_link(words: str, said: ValueMention, cited: Sequence[_Values]) -> Li
 def _operand_of(
     words: str, said: ValueMention, cited: Sequence[_Values], taken: Sequence[Operand]
 ) -> Operand:
-    """Return the value of the cited facts that the model's number copies. Raises _Dropped.
+    """Return the recorded value, among those cited, that the model's number copies.
 
-    Facts not yet `taken` are preferred, so each 2 in 2+2 comes from a different fact.
+    Values of records not yet `taken` are preferred, so each 2 in 2+2 comes from a different record.
+    Raises _Dropped.
     """
     amounts = find_amounts(words)
     if len(amounts) != 1 or re.search("[A-Za-z_^]", words.removesuffix("km")):
@@ -403,8 +411,10 @@ def _copies(written: Amount, recorded: ValueMention) -> bool:
         return False
     shown = find_amounts(recorded.words)[:1]
     if not written.unit and written.scale == 1:
-        return any(written.value in {one.written, one.value} for one in (recorded.amount, *shown))
-    return any(written.value == one.value for one in (recorded.amount, *shown))
+        return any(
+            written.value in {amount.written, amount.value} for amount in (recorded.amount, *shown)
+        )
+    return any(written.value == amount.value for amount in (recorded.amount, *shown))
 
 
 def _may_go_on(words: str, link: Link, cited: Sequence[_Values]) -> bool:
@@ -414,6 +424,7 @@ def _may_go_on(words: str, link: Link, cited: Sequence[_Values]) -> bool:
     last = _OPERATOR.split(words)[-1]
     recorded = (value.mention.words for values in cited for value in values.values())
     return bool(last) and any(
-        one.startswith(last) and one[len(last) : len(last) + 1] in tuple("0123456789.")
-        for one in recorded
+        recorded_words.startswith(last)
+        and recorded_words[len(last) : len(last) + 1] in tuple("0123456789.")
+        for recorded_words in recorded
     )

@@ -1,4 +1,4 @@
-"""Links that are queries: what a paper's town offers to count, and the link of a written query."""
+"""List the registers that a model may query, and parse the queries in its reply."""
 
 import re
 
@@ -26,7 +26,10 @@ def offers_of(facts: ReportFacts) -> list[RegisterOffer]:
 
 
 def code_for(query: Query, facts: ReportFacts) -> str:
-    """Return the query's code for the paper's subject; "" if it cannot be narrowed to that."""
+    """Return the query's code, limited to the deputy, group, home or session of the paper.
+
+    Return "" if the query cannot be limited in that way.
+    """
     subject = facts.scope.subject
     return of_subject(query.code, subject) if subject else query.code
 
@@ -36,14 +39,17 @@ def query_link(words: str, facts: ReportFacts) -> Link:
     found = [*QUERY.finditer(words)]
     if not 0 < len(found) <= MAX_QUERIES_IN_A_LINE:
         raise UnknownQuery(words)
-    starts, ends = [0, *(one.end() for one in found)], [*(one.start() for one in found), None]
+    starts, ends = (
+        [0, *(match.end() for match in found)],
+        [*(match.start() for match in found), None],
+    )
     signs = [words[start:end].translate(SIGNS) for start, end in zip(starts, ends, strict=True)]
     signs[-1] = (
         signs[-1].partition("=")[0].rstrip(" 。")
     )  # a result that it added counts for nothing
     if not all(map(_BETWEEN_QUERIES.fullmatch, signs)):
         raise UnknownQuery(words)
-    queries = (parse_query(one[0], offers_of(facts), facts.scope.period) for one in found)
+    queries = (parse_query(match[0], offers_of(facts), facts.scope.period) for match in found)
     operands = tuple(Operand(code_for(query, facts)) for query in queries)
     if not all(operand.key for operand in operands):
         raise UnknownQuery(words)

@@ -1,4 +1,4 @@
-"""Read what a model says of whole sentences: 第12句：问题是什么."""
+"""Parse a model's remarks on whole sentences, written as 第12句：问题是什么."""
 
 from collections.abc import Iterator, Sequence
 

@@ -1,8 +1,9 @@
-"""Word the request for links: the facts, and the paper with its numbers and days blanked.
+"""Build the request that asks a model which recorded value each number of a paper means.
 
-Nothing of it needs to be stored. The blanks are numbered from a digest of the paper's words, so an
-answer to another paper does not fit them. A fact is numbered by its key, so that the number means
-the same after other records have come or gone.
+It lists totals and records (facts), and the paper with its numbers and dates blanked. Nothing of it
+needs to be stored. The blanks are numbered from a digest of the paper's words, so an answer to
+another paper does not fit them. A fact is numbered by its key, so that the number means the same
+after other records have come or gone.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -72,7 +73,7 @@ _OWN_BRACKETS = str.maketrans("〔〕［］", "（）（）")
 
 
 class LinkQuestions(BaseModel):
-    """What a request asked: the keys of its blanks, numbered from `first`, and of its sentences.
+    """What a model was asked about: the keys of the blanks, numbered from `first`, and sentences.
 
     `is_abridged` means that the request lacked some of the totals.
     """
@@ -93,7 +94,8 @@ class LinkQuestions(BaseModel):
 class LinkRequest:
     """The text that asks a model which recorded value each number of a paper means.
 
-    `facts` are the lines of facts in it, by number. `left_out` counts the facts that did not fit.
+    `facts` are its lines of totals and records, by citation number. `left_out` counts the lines
+    that did not fit.
     """
 
     text: str
@@ -118,10 +120,10 @@ def link_request(
     only_sheet: bool = False,
     choice: LinkChoice = NO_CHOICE,
 ) -> LinkRequest:
-    """Build the request for a model: the facts, and the sentences with their values blanked.
+    """Build a model's review request: totals and records, then the sentences with values blanked.
 
-    `cited` are the keys of the facts that the sentences cite. A request that nobody previews has
-    `only_sheet`: it holds only facts that were already sent for drafting.
+    `cited` are the keys of the totals and records that the sentences cite. A request that nobody
+    previews has `only_sheet`: it holds only what was already sent for drafting.
     """
     asked = _asked_places(reader, sentences, gate)
     questions = _questions(reader, sentences, asked).model_copy(update={"is_abridged": only_sheet})
@@ -183,21 +185,21 @@ def whole_paper(draft: Draft) -> list[DraftSentence]:
 
 
 def cited_keys(notes: Iterable[MarginNote]) -> set[str]:
-    """Return the keys of the facts from which sentences were written."""
+    """Return the keys of the totals and records that the notes give as their sentences' sources."""
     return {key for note in notes if note.kind == NoteKind.OWN for key, _ in note.facts or ()}
 
 
 def numbered_facts(reader: PaperReader, sentences: Iterable[DraftSentence]) -> dict[int, Fact]:
-    """Return the facts that a request may list, by a number derived from each fact's key.
+    """Return the totals and records that a request may list, by a number derived from each key.
 
-    They are the period's facts, other totals that the sentences name or were filled from, last
-    year's totals where they compare, and the town's profile.
+    They are those of the period, other totals that the sentences name or were filled from, last
+    year's totals where a sentence compares, and the town's profile.
     """
     book, named = reader.period.book, list[Fact]()
     for sentence in sentences:
         figures = reader.figures_in(sentence).values() if reader.places_in(sentence) else ()
         named += (fact for figure in figures for fact in (*figure.names, *figure.compared))
-        named += book.facts_of(code for one in figures for code in one.codes[:1])
+        named += book.facts_of(code for figure in figures for code in figure.codes[:1])
         named += book.facts_of(chip.code for chip in sentence.chips if figure_of(chip.code))
     if book.facts.scope.town and not book.facts.scope.is_of_event:
         book.load(figure.code for figure in PROFILE)
@@ -217,7 +219,9 @@ def _register_lines(reader: PaperReader, subjects: PaperSubjects, room: float) -
     The registers most relevant to the paper come first, as many as fit in `room` and at least one.
     """
     facts, lines = reader.period.book.facts, list[str]()
-    offers = sorted(offers_of(facts), key=lambda one: -subjects.weight(one.register.register))
+    offers = sorted(
+        offers_of(facts), key=lambda queryable: -subjects.weight(queryable.register.register)
+    )
     for offer in offers:
         line = facts.outsider.clear(describe_offer(offer)).translate(_OWN_BRACKETS)
         if len(line) <= room or not lines:
@@ -300,13 +304,16 @@ def _blanked(
 def _ranked_facts(
     facts: dict[int, Fact], reader: PaperReader, subjects: PaperSubjects, required: Collection[str]
 ) -> list[tuple[int, Fact, float]]:
-    """Return (number, fact, similarity to the paper's words) for each fact, best first.
+    """Return (number, fact, similarity to the paper) for each total and record, best first.
 
     After the `required` facts, totals and records alternate, so that neither crowds out the other.
     Totals are ranked by their register, and records by the words that they share with the paper.
     """
     terms = (
-        term for one in reader.sentence_keys for term in reader.read(one).terms if len(term) > 1
+        term
+        for sentence in reader.sentence_keys
+        for term in reader.read(sentence).terms
+        if len(term) > 1
     )
     scores = reader.period.records.index.search(dict.fromkeys(terms, 1.0))
     shared = {entry.fact: score for entry, score in scores.items()}
@@ -326,7 +333,7 @@ def _fact_lines(
     required: Collection[str],
     room: float,
 ) -> tuple[dict[int, str], int]:
-    """Return the lines of the facts that fit in `room`, by number, and how many did not fit.
+    """Return the evidence lines that fit in `room` characters, by number, and how many do not.
 
     A total that is `required` is always included.
     """
@@ -349,7 +356,7 @@ def _fact_line(
     typed: TypedWords,
     paper: str,
 ) -> str | None:
-    """Return a fact's line for the request, or None if none of it may be sent.
+    """Return the request's line for a total or a record, or None if none of it may be sent.
 
     A total gets its exact value, which the fact sheet of a speech may have rounded.
     """

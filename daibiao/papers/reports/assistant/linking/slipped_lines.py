@@ -1,4 +1,4 @@
-"""Notice an answer that has lost count of the blanks, so that each line answers its neighbour."""
+"""Detect a model's reply that is off by one, so that each line answers the neighbouring blank."""
 
 from collections.abc import Mapping
 

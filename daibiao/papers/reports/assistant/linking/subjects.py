@@ -1,4 +1,4 @@
-"""Find the figures and the registers that a paper's numbers can mean."""
+"""Find the statistics and the registers that a paper's numbers may refer to."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -13,9 +13,9 @@ from daibiao.papers.reports.drafts.sentences import DraftSentence
 
 @dataclass(frozen=True)
 class PaperSubjects:
-    """The figures and registers that a paper's numbers may refer to.
+    """The statistics and registers that a paper's numbers may refer to.
 
-    `codes` are all the candidate figures; `weights` rank the registers by relevance, by slug.
+    `codes` are all the candidate statistics; `weights` rank the registers by relevance, by slug.
     """
 
     codes: frozenset[str]
@@ -23,23 +23,25 @@ class PaperSubjects:
 
     @classmethod
     def of(cls, reader: PaperReader, sentences: Iterable[DraftSentence]) -> PaperSubjects:
-        """Collect the sentences' candidate figures, and weigh the registers.
+        """Collect the statistics that the sentences' numbers may mean, and weigh the registers.
 
         A register gains weight for each candidate from it, and if a sentence names its kind of row.
         """
         codes, named, weights = set[str](), set[str](), dict[str, float]()
         for sentence in sentences:
             figures = reader.figures_in(sentence).values() if reader.places_in(sentence) else ()
-            offered = [(rank, code) for one in figures for rank, code in enumerate(one.codes, 1)]
+            offered = [
+                (rank, code) for figure in figures for rank, code in enumerate(figure.codes, 1)
+            ]
             offered += ((1, chip.code) for chip in sentence.chips)
             for rank, code in offered:
                 codes.add(code)
                 if register := _register_of(code):
                     weights[register.slug] = weights.get(register.slug, 0) + 1 / rank
             named.update(
-                one.register.slug
-                for one in QUERY_REGISTERS.values()
-                if any(noun in sentence.text for noun in one.nouns)
+                queryable.register.slug
+                for queryable in QUERY_REGISTERS.values()
+                if any(noun in sentence.text for noun in queryable.nouns)
             )
         for slug in named:
             weights[slug] = weights.get(slug, 0) + 1
@@ -49,7 +51,7 @@ class PaperSubjects:
         return self.weights.get(register.slug, 0) if register else 0
 
     def weight_of_total(self, fact: Fact) -> float:
-        """Return the weight of a total's register; 0 for any other fact."""
+        """Return how relevant a total's register is to the paper; 0 if `fact` is no total."""
         return self.weight(_register_of(fact.key)) if fact.total else 0
 
 

@@ -1,6 +1,7 @@
-"""The typed words of a request for links: what the clerk is shown of them, and chooses.
+"""Let the clerk preview and choose the records' free text that a review request sends to a model.
 
-The choice holds for that one request. It adds to the cases of a fact sheet, and is not stored.
+The choice holds for that one request. It adds to the example records chosen for drafting, and is
+not stored.
 """
 
 from dataclasses import dataclass, field
@@ -14,7 +15,7 @@ MAX_PROPOSED = 12
 
 @dataclass(frozen=True)
 class LinkChoice:
-    """The clerk's choice for a request: marks of examples to send, keys of records to omit."""
+    """The clerk's choice for one request: example texts to send, and keys of records to omit."""
 
     cases: frozenset[str] = frozenset()
     left_out: frozenset[str] = frozenset()
@@ -25,7 +26,7 @@ NO_CHOICE = LinkChoice()
 
 @dataclass(frozen=True)
 class OutgoingRecord:
-    """A record's line as it would be sent."""
+    """A record's line of text as it would be sent to a model."""
 
     key: str
     text: str

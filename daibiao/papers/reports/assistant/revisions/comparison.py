@@ -19,13 +19,14 @@ _BROKEN_INTO_LINES = frozenset({"title", "subtitle", "annex_title"})
 
 
 class ParagraphChange(BaseModel):
-    """The new `text` of a paragraph ("" deletes it), or a new paragraph before `index`.
+    """A proposed new `text` for paragraph `index` ("" deletes it), or a new paragraph before it.
 
-    `is_conflict`: it would undo a person's edit that its writer has not seen. `is_afterword`: the
-    line seems to be a chat model addressing its user. `is_guess`: the text lacks the paragraph, but
-    may not mean to delete it. `is_tied`: words move between it and a conflict, so accepting it
-    alone would lose or double them. `cited` has each sentence's fact numbers, and `model` names the
-    model that wrote it. `kind` is set for a title, a greeting or a signature.
+    `is_conflict`: the change would undo a person's edit that its writer has not seen.
+    `is_afterword`: the line seems to be a chat model addressing its user. `is_guess`: the text
+    lacks the paragraph, but may not mean to delete it. `is_tied`: words move between this change
+    and a conflict, so accepting it alone would lose or double them. `cited` has each sentence's
+    citation numbers, and `model` names the model that wrote the text. `kind` is set for a title, a
+    greeting or a signature.
     """
 
     index: int

@@ -33,7 +33,7 @@ class MergeClash:
 
 @dataclass(frozen=True)
 class MergedDraft:
-    """The paragraphs in order, with a clash wherever a person has to choose."""
+    """The result of merging two drafts: paragraphs, and conflicts where a person has to choose."""
 
     parts: tuple[Paragraph | MergeClash, ...]
 
@@ -80,5 +80,5 @@ def _differences(theirs: Draft, ours: Draft) -> Iterator[Paragraph | MergeClash]
 
 
 def _content(paragraphs: Paragraphs) -> list[Content]:
-    """Return each paragraph's kind and pieces, without the recipe that each save rewrites."""
+    """Return each paragraph's kind and content for comparing, without its generation settings."""
     return [Content(one.text, repr((one.kind, one.pieces))) for one in paragraphs]

@@ -21,7 +21,7 @@ HEADINGS_OF_ONE_PART = 2  # its own, and the main heading above it
 
 @dataclass(frozen=True)
 class ParagraphMatch:
-    """The incoming lines `new` replace the paragraphs `old`, or are inserted before `at`.
+    """Incoming lines (`new`) with the paragraphs that they replace (`old`) or go before (`at`).
 
     `is_guess` flags a deletion of paragraphs that the text may merely not have repeated.
     """
@@ -34,7 +34,7 @@ class ParagraphMatch:
 
 @dataclass(frozen=True)
 class IncomingOutline:
-    """The sections of a returned text; `omissions` are its lines like 其余不变, by index."""
+    """The sections of an incoming text; `omissions` are its "rest unchanged" lines, by index."""
 
     sections: Sequence[HeadedLines]
     has_title: bool = False
@@ -130,7 +130,9 @@ class OutlineMatch:
         if not (self._closes and self._first) or self._begins or any(map(_closes, self._old)):
             return False
         level = self._first.level
-        last = next((one for one in reversed(self._old) if 0 < one.level <= level), None)
+        last = next(
+            (section for section in reversed(self._old) if 0 < section.level <= level), None
+        )
         reached = last.number if last and last.level == level else 0
         return self._first.number == reached + 1
 
@@ -149,7 +151,10 @@ class OutlineMatch:
         return len(new) * 2 >= len(old)
 
     def replace_all(self, *, keeps_frame: bool) -> list[ParagraphMatch]:
-        """Return a match that replaces all; `keeps_frame` spares an omitted opening or closing."""
+        """Return one match that replaces the whole draft with the incoming text.
+
+        With `keeps_frame`, an opening or closing that the text omits is kept.
+        """
         old = [*self._old]
         if keeps_frame and len(old) > 1 and self._new:
             if not old[0].level and self._new[0].level and not self._incoming.has_title:
@@ -171,9 +176,9 @@ class OutlineMatch:
                 found += self._paragraphs(section.lines, position, found)
             elif (at := self._place_of(position)) is not None:
                 found.append(ParagraphMatch(at, new=[*section.lines]))
-        if {index for one in found for index in one.new} != {*_lines_of(self._new)}:
+        if {index for match in found for index in match.new} != {*_lines_of(self._new)}:
             return []
-        taken = {index for one in found for index in one.old}
+        taken = {index for match in found for index in match.old}
         return [*found, *self._deletions(taken)]
 
     def _matched(self, old: HeadedLines, position: int) -> Iterator[ParagraphMatch]:
@@ -187,7 +192,10 @@ class OutlineMatch:
             yield ParagraphMatch(heading, [*old.lines], [*new.lines])
 
     def _is_cut_short(self, position: int) -> bool:
-        """Whether an incoming section omits some of its own text, unlike 其余部分不变."""
+        """Whether an incoming section says that part of its own text is omitted as unchanged.
+
+        其余部分不变 does not count: it speaks of the other sections.
+        """
         lines, omissions = self._new[position].lines, self._incoming.omissions
         following = omissions.get(max(lines) + 1)
         if following and "部分" not in following:
@@ -206,7 +214,7 @@ class OutlineMatch:
         self, lines: Mapping[int, str], position: int, found: Sequence[ParagraphMatch]
     ) -> Iterator[ParagraphMatch]:
         before, after = self._neighbours(position)
-        taken = {index for one in found for index in one.old}
+        taken = {index for match in found for index in match.old}
         between = self._old[before + 1 : after]
         if position == 0 and self._pairs:  # they end the section before the first heading
             between = between[:1] if self._begins else between[-1:]
@@ -251,9 +259,9 @@ class OutlineMatch:
                 yield ParagraphMatch(min(section.lines), [*section.lines], is_guess=True)
 
     def _is_skipped(self, before: int | None, after: int | None) -> bool:
-        """Whether the text runs unbroken from section `before` to `after`, dropping any between.
+        """Whether the incoming text drops the draft's sections between `before` and `after`.
 
-        It must have the paper's title or its closing.
+        The text must run unbroken between the two, and have the paper's title or its closing.
         """
         if self._incoming.omissions or after is None:
             return False
@@ -269,7 +277,9 @@ class OutlineMatch:
         )
         if has_main and not any(section.level == 1 for section in passed[:-1]):
             return False
-        return is_half and not any(one in gaps and one is not first_main for one in passed)
+        return is_half and not any(
+            section in gaps and section is not first_main for section in passed
+        )
 
     def _is_absorbed(self, position: int) -> bool:
         """Whether the incoming text merged this draft section into a neighbouring one."""

@@ -1,4 +1,4 @@
-"""Word the request for a revision: the instruction, the present text and the facts."""
+"""Build the request for a model's revision: the instruction, the current text and the evidence."""
 
 from collections.abc import Iterable, Mapping, Sequence
 
@@ -86,7 +86,9 @@ class RevisionRequest:
             indexes = [
                 n for n, p in enumerate(draft.paragraphs) if n in body or p.kind in HEAD_KINDS
             ]
-        numbers = {one.fact.address or one.fact.key: one.number for one in self._facts}
+        numbers = {
+            numbered.fact.address or numbered.fact.key: numbered.number for numbered in self._facts
+        }
         parts = {
             "【修改要求】": [self._cleared(order.instruction)],
             "【现稿】": [self._marked(index, numbers) for index in indexes],
@@ -113,7 +115,9 @@ class RevisionRequest:
 
     def _marked(self, index: int, numbers: Mapping[tuple[str, int] | str, int]) -> str:
         line = ""
-        for sentence in (one for one in sentences_of(self._draft) if one.paragraph == index):
+        for sentence in (
+            candidate for candidate in sentences_of(self._draft) if candidate.paragraph == index
+        ):
             if sentence.identity in self._checked:
                 facts = self._checked[sentence.identity].facts
             else:

@@ -1,4 +1,4 @@
-"""Divide a paper into sections, and name the parts that can be revised on their own."""
+"""Divide a paper into sections, and list the parts that can be revised separately."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
@@ -54,7 +54,7 @@ class HeadedLines:
 
 @dataclass(frozen=True)
 class RevisablePart:
-    """A heading with all below it, as a range of the draft's paragraphs."""
+    """A heading with everything below it, as a range of the draft's paragraphs."""
 
     name: str
     level: int
@@ -81,7 +81,7 @@ def split_sections(lines: Iterable[tuple[int, str, str]]) -> list[HeadedLines]:
     sections: list[HeadedLines] = []
     for index, kind, text in lines:
         if kind in _LEVELS:
-            above = (one for one in reversed(sections) if 0 < one.level < _LEVELS[kind])
+            above = (section for section in reversed(sections) if 0 < section.level < _LEVELS[kind])
             sections.append(HeadedLines(_LEVELS[kind], parent=next(above, None)))
         elif is_close(text) or _THANKS.match(text):
             sections.append(HeadedLines(stands_apart=True))
@@ -123,7 +123,7 @@ def after_gaps(sections: Iterable[HeadedLines]) -> Iterator[HeadedLines]:
 
 
 def spoken_length(draft: Draft) -> int:
-    """Return how many characters are read aloud."""
+    """Return the number of characters in the draft's headings and prose, which are read aloud."""
     return sum(len(MARKS.sub("", draft.paragraphs[n].text)) for n in body_indexes(draft))
 
 

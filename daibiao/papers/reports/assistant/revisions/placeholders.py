@@ -1,6 +1,7 @@
-"""Stand-ins for the words of a draft that must not leave the office, and their way back.
+"""Replace a draft's private words with placeholders for a model, and restore them in its reply.
 
-Each is derived from what it hides, so a rewrite of an earlier release's copy can still be read.
+Each placeholder is derived from the words that it hides, so a rewrite of an earlier release's copy
+can still be read.
 """
 
 import re
@@ -41,7 +42,7 @@ class PrivacyPlaceholders:
         numbers = {found.written.lstrip("+＋") for found in find_numbers(draft.text)}
         longest_first = sorted(names | numbers, key=len, reverse=True)
         private = re.compile("|".join([*map(re.escape, longest_first), _LONG_NUMBER]))
-        self._hidden = {tag_of(one): one for one in (*private.findall(draft.text), *words)}
+        self._hidden = {tag_of(secret): secret for secret in (*private.findall(draft.text), *words)}
 
     def restore(self, text: str) -> str:
         """Return the text with each placeholder's original words. Raises UnknownPlaceholder."""

@@ -1,7 +1,7 @@
-"""Make paragraphs of returned text, aligned with the ones that they replace.
+"""Turn the changes of an incoming text into paragraphs that keep their links to the records.
 
-A name is linked only where it stands untouched, and a number where its place is the same.
-All else stays text, which the check compares with the facts of the sentence.
+A name stays linked only where it stands untouched, and a number where the words around it are the
+same. All else becomes plain text, which the check compares with the sentence's source records.
 """
 
 from collections.abc import Sequence
@@ -38,7 +38,7 @@ CONTEXT_CHARS = 2  # beside a chip they must be the same, or it may stand for so
 
 @dataclass(frozen=True)
 class RevisedParagraph:
-    """One change, with the paragraph that it replaces and the one that it makes."""
+    """A proposed change, with the `old` paragraph that it replaces and the new `paragraph`."""
 
     change: ParagraphChange
     old: Paragraph | None
@@ -50,7 +50,7 @@ class RevisedParagraph:
 
     @property
     def changed(self) -> list[tuple[str, str]]:
-        """The (old, new) text of each linked number whose value the revision changed."""
+        """The (old, new) text of each number linked to the records that the revision changed."""
         before = {chip.code: chip for chip in chips_of(self.old.pieces if self.old else ())}
         linked = (chip for chip in chips_of(self.paragraph.pieces) if chip.code in before)
         pairs = ((before[chip.code], chip.text) for chip in linked if chip.is_quantity)
@@ -58,7 +58,7 @@ class RevisedParagraph:
 
 
 def relink(draft: Draft, changes: Sequence[ParagraphChange]) -> list[RevisedParagraph]:
-    """Return each change as a paragraph with its chips, pictures and kind."""
+    """Return each change as a paragraph that keeps the old one's live values, pictures and kind."""
     touched = {change.index for change in changes if not change.is_new}
     sentences = [sentence for sentence in sentences_of(draft) if sentence.paragraph in touched]
     revisions = []
@@ -95,7 +95,7 @@ def apply_revisions(draft: Draft, revisions: Sequence[RevisedParagraph]) -> Draf
 
 
 def _kind_of(text: str, old: Paragraph | None) -> str:
-    """Return heading or body by a paragraph's new text; a title, row or signature stays one."""
+    """Return the kind for a paragraph's new text: heading, body or row; other old kinds stay."""
     if old and old.kind != BODY and not old.level:
         return old.kind
     if "\t" in text:
@@ -111,9 +111,12 @@ def _kind_of(text: str, old: Paragraph | None) -> str:
 
 
 def _with_untouched(text: str, old: Paragraph) -> Pieces:
-    """Return the text as pieces, with the old paragraph's insets and the chips that still hold."""
+    """Return the text with the old paragraph's pictures, footnotes and still valid live values."""
     draft, changes = Draft((old,)), [*find_changes(old.text, text)]
-    edits = (Edit(one.start, one.end, (text[one.new_start : one.new_end],)) for one in changes)
+    edits = (
+        Edit(change.start, change.end, (text[change.new_start : change.new_end],))
+        for change in changes
+    )
     plain = apply_edits(Document(draft.without_chips()), edits)
     chips = []
     for placed in draft.chips:
@@ -134,7 +137,7 @@ def _with_untouched(text: str, old: Paragraph) -> Pieces:
 
 
 def _linked(pieces: Pieces, old: Sequence[DraftSentence]) -> Pieces:
-    """Return the pieces of the old sentence with the same text, if any, to restore its chips."""
+    """Return the sentence with the live values (chips) of an old one that has the same text."""
     text = plain_text(pieces)
     same = [sentence for sentence in old if sentence.text == text]
     if any(sentence.pieces == pieces for sentence in same):

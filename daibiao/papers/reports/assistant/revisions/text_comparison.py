@@ -76,7 +76,9 @@ def compare_text(
     own = {n: line for n, line in enumerate(lines) if n not in framing}
     incoming = IncomingOutline(
         split_sections(
-            (n, one.kind, one.text) for n, one in own.items() if one.voice is LineVoice.PAPER
+            (n, body_line.kind, body_line.text)
+            for n, body_line in own.items()
+            if body_line.voice is LineVoice.PAPER
         ),
         has_title=any(line.kind in HEAD_KINDS for line in lines),
         omissions={n: line.text for n, line in own.items() if line.voice is LineVoice.OMISSION},
@@ -95,7 +97,7 @@ def compare_text(
 def _replacements(
     incoming: IncomingOutline, draft: Draft, part: range | None
 ) -> tuple[list[ParagraphMatch], bool]:
-    """Return the line-to-paragraph matches, and if it is the whole paper. Raises NotPlaced."""
+    """Return the line-to-paragraph matches, and whether the text is whole. Raises NotPlaced."""
 
     def match_to(indexes: Sequence[int]) -> OutlineMatch:
         old = ((n, draft.paragraphs[n].kind, draft.paragraphs[n].text) for n in indexes)
@@ -108,7 +110,9 @@ def _replacements(
         end = max(
             (n + 1 for n, p in enumerate(draft.paragraphs) if p.kind in HEAD_KINDS), default=0
         )
-        return [ParagraphMatch(end, new=[n for one in incoming.sections for n in one.lines])], True
+        return [
+            ParagraphMatch(end, new=[n for section in incoming.sections for n in section.lines])
+        ], True
     match = match_to(body)
     inside = [n for n in body if part is not None and n in part]
     if match.is_whole or (inside == body and not incoming.omissions):
@@ -116,7 +120,10 @@ def _replacements(
     found = match.replace_parts()
     # A model that was asked for one part may send its neighbours too.
     headings = {n for n in body if draft.paragraphs[n].level}
-    has_others = any(one.new and headings.intersection(one.old) - {*inside} for one in found)
+    has_others = any(
+        replacement.new and headings.intersection(replacement.old) - {*inside}
+        for replacement in found
+    )
     if inside and not (incoming.omissions or (has_others and len(incoming.sections) > 1)):
         heading = draft.paragraphs[inside[0]]
         if (
@@ -137,7 +144,7 @@ def _compare_paragraph(lines: Sequence[IncomingLine], draft: Draft, index: int) 
     own = [line for line in lines if line.voice is not LineVoice.OMISSION]
     first = next((line for line in own if line.voice is not LineVoice.CHAT), None)
     changes = []
-    for line in sorted(own, key=lambda one: one is not first):
+    for line in sorted(own, key=lambda candidate: candidate is not first):
         is_remark = line is not first and line.voice is not LineVoice.PAPER
         if len(own) == 1 and fuzz.ratio(line.text, old.text) >= MIN_MOVED_RATIO:
             first, is_remark = line, False

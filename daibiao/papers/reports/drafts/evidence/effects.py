@@ -1,4 +1,4 @@
-"""Find sentences that claim an effect, which no register proves, and their related figures."""
+"""Find sentences that claim an improvement, which no register proves, and related statistics."""
 
 import re
 from collections.abc import Iterator
@@ -29,7 +29,7 @@ _INTENTION = lazy_re(r"(?:下一步|今后|明年|将|要|力争|确保|争取|�
 
 @dataclass(frozen=True)
 class ClaimedEffect:
-    """A claimed effect. `near` lists the codes of related figures, if any."""
+    """A sentence that claims an improvement. `near` lists the codes of related statistics."""
 
     start: int
     end: int
@@ -45,7 +45,7 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...]], ...]:
 
 
 def find_effects(text: str) -> Iterator[ClaimedEffect]:
-    """Yield the claimed effects that precede the outlook section."""
+    """Yield each sentence that claims an improvement, up to the section on next year's plans."""
     outlook = OUTLOOK.search(text)
     for sentence in STATEMENT.finditer(text, 0, outlook.start() if outlook else len(text)):
         quote = sentence[0]

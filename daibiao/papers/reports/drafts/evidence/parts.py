@@ -1,4 +1,4 @@
-"""Find the part of a figure that a sentence names: a campaign, field, industry or project type."""
+"""Filter a statistic by the campaign, field, industry or project type that a sentence names."""
 
 from collections.abc import Iterator
 
@@ -21,7 +21,7 @@ NARROWED_BY = {
 
 
 def named_parts(code: str, text: str, names: Names) -> list[str]:
-    """Return the codes of the parts of a figure that the text names."""
+    """Return the statistic's code filtered by each campaign, field or type that the text names."""
     if code not in NARROWED_BY:
         return []
     column = next(c for c in filter_columns(require_figure(code)) if c.field == NARROWED_BY[code])
@@ -30,7 +30,7 @@ def named_parts(code: str, text: str, names: Names) -> list[str]:
 
 
 def all_named_parts(text: str, names: Names) -> Iterator[str]:
-    """Yield every part that must be counted before the sentences of the text are checked."""
+    """Yield the code of every statistic filtered by a campaign, field or type named in the text."""
     for code in NARROWED_BY:
         yield from named_parts(code, text, names)
 

@@ -36,8 +36,8 @@ class SentenceGround(TextChoices):
 class BackedSentence:
     """A sentence with how well the registers support it.
 
-    `figures` are the codes of its own figures, then of related ones. `claims` are its parts that no
-    register can prove, such as that something grew or got better.
+    `figures` are the codes of the statistics that it states, then of related ones. `claims` are its
+    parts that no register can prove, such as that something grew or got better.
     """
 
     start: int
@@ -71,8 +71,9 @@ def assess_sentences(
 ) -> Iterator[BackedSentence]:
     """Yield each sentence except headings, with how well the registers support it.
 
-    `bound` has the offset and code of each figure in the text. Only those prove a sentence; other
-    figures on its subject are related. Sentences that contain an offset in `skipped` are left out.
+    `bound` has the offset and code of each statistic in the text. Only those prove a sentence;
+    other statistics on its topic are related. Sentences that contain an offset in `skipped` are
+    left out.
     """
     placed = sorted(bound)
     claimed = list(find_effects(text))
@@ -107,7 +108,7 @@ def assess_sentences(
 
 
 def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
-    """Whether a figure has a value usable as evidence; an incomplete one only if `in_text`."""
+    """Whether a statistic has a value usable as evidence; an incomplete one only if `in_text`."""
     counted = values.get(code)
     if counted is None or counted.value is None:
         return False
@@ -115,9 +116,9 @@ def _is_known(code: str, values: Values, in_text: Collection[str]) -> bool:
 
 
 def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
-    """Yield each figure code, narrowed to the campaign, field or type that the sentence names.
+    """Yield each statistic code, narrowed to the campaign, field or type that the sentence names.
 
-    A town-wide attendance figure is dropped if the sentence is about an unrecorded campaign.
+    Town-wide attendance is dropped if the sentence is about an unrecorded campaign.
     """
     for code in codes:
         if parts := named_parts(code, quote, names):
@@ -127,7 +128,7 @@ def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
 
 
 def _related_figures(quote: str) -> Iterator[str]:
-    """Yield the first figure of each subject in the sentence, then their further figures."""
+    """Yield the codes of the statistics on the sentence's topics, each topic's main one first."""
     lists_of_codes = [
         codes
         for words, codes, is_fallback in _subjects()

@@ -1,1 +1,1 @@
-"""Find the figure of a table's cell by the headings of its row and column."""
+"""Find the statistic that a table's cell asks for, from the headings of its row and column."""

@@ -1,4 +1,4 @@
-"""Find whom a form is about, from the name that is typed in it: 姓名⇥王建国, 联络站名称：……."""
+"""Find the deputy, home or group that a form is about, from the name typed in it: 姓名⇥王建国."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise, zip_longest
@@ -63,9 +63,10 @@ def _bare(cell: str) -> str:
 
 
 def _person(value: str, under_label: str, is_heading: Callable[[str], bool]) -> str | None:
-    """Return the name typed after a 姓名 label; "" if it is blank, None if 姓名 heads a column.
+    """Return the name typed after a "name" (姓名) label; "" if blank, None if it heads a column.
 
-    In a list, a heading follows 姓名 and a name stands under it. On a card it is the reverse.
+    In a list, a heading follows 姓名 and a name stands under it. In a table of label and value
+    pairs it is the reverse.
     """
 
     def is_a_name(words: str) -> bool:

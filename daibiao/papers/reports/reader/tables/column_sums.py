@@ -1,4 +1,4 @@
-"""Work out what a table gives by itself: the sums of its 合计 row, and its rates."""
+"""Compute a table's totals (合计), subtotals and rates from its other cells."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
@@ -27,7 +27,7 @@ _PART_OF_A_ROW = lazy_re("^其中|小计")
 
 
 def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each 合计, 小计 and rate cell of a text's tables with the value computed for it.
+    """Yield each total, subtotal and rate cell of a text's tables with the value computed for it.
 
     The value is "" while a cell that it needs has no number. `now` overrides the text of the cells
     at these offsets. The cells of a table come in document order.
@@ -43,15 +43,16 @@ def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tup
 def _subtotals_in(
     cells: Sequence[FormSlot], now: Mapping[int, str]
 ) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each 小计 with the sum of the other columns under its heading.
+    """Yield each subtotal (小计) cell with the sum of the other columns under its heading.
 
-    One that stands first is left out: the columns behind it are often only some of its parts.
+    A subtotal that stands first is left out: the columns behind it are often only some of its
+    parts.
     """
     for (_, upper), group in groupby(cells, key=lambda cell: (cell.line, cell.above[:-1])):
         first, *others = group
         subtotals = [cell for cell in others if cell.above[-1:] == (SUBTOTAL,)]
         addends = [cell for cell in (first, *others) if cell not in subtotals]
-        is_plain = all(is_addend(one.above) and adds_up(one.above) for one in addends)
+        is_plain = all(is_addend(addend.above) and adds_up(addend.above) for addend in addends)
         if upper and len(subtotals) == 1 and addends[1:] and is_plain:
             yield subtotals[0], _sum_of([now.get(cell.start, cell.text) for cell in addends])
 
@@ -59,10 +60,12 @@ def _subtotals_in(
 def _group_sums_in(
     cells: Sequence[FormSlot], now: Mapping[int, str]
 ) -> Iterator[tuple[FormSlot, str]]:
-    """Yield each cell of a 小计 row with its column's sum over the group of rows above it."""
+    """Yield each cell of a subtotal (小计) row with its column's sum over the rows of its group."""
     for total in (cell for cell in cells if cell.beside[1:2] == (SUBTOTAL,)):
         label, _, *unit = total.beside
-        group = [one for one in cells if one.column == total.column and one.beside[:1] == (label,)]
+        group = [
+            cell for cell in cells if cell.column == total.column and cell.beside[:1] == (label,)
+        ]
         addends = [cell for cell in group[:-1] if is_addend(cell.beside) and adds_up(cell.beside)]
         has_one_unit = all([*cell.beside[2:]] == unit for cell in addends)
         if group[-1] is total and addends[1:] and has_one_unit and adds_up(total.above):

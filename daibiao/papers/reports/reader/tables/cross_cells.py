@@ -1,4 +1,4 @@
-"""Read a cell of a cross table as a query, where no figure of the catalogue has its headings."""
+"""Read a cross table's cell as a query on the records, where no predefined statistic fits it."""
 
 import re
 from collections.abc import Sequence
@@ -30,15 +30,20 @@ def read_cross_cell(labels: Sequence[str], caption: str, town: TownSetting) -> l
     names = _place_names(town.names, "".join((title, *headings)))
     if readings := read_queries([title, *headings], names, must_name_rows=True):
         return readings
-    nouns = [noun for one in QUERY_REGISTERS.values() for noun in one.nouns if noun in title]
+    nouns = [
+        noun for register in QUERY_REGISTERS.values() for noun in register.nouns if noun in title
+    ]
     for subject in ("", *sorted(nouns, key=title.rindex, reverse=True)):
         if readings := read_queries([subject, *headings], names, must_name_rows=True):
-            return [QueryReading(one.code, is_exact=False) for one in readings]
+            return [QueryReading(reading.code, is_exact=False) for reading in readings]
     return []
 
 
 def _with_answers(labels: Sequence[str]) -> list[str]:
-    """Return the headings with each 是 or 否 merged into the question above it: 非重点督办."""
+    """Return the headings with each yes or no (是, 否) merged into the question above it.
+
+    否 under 是否重点督办 gives 非重点督办.
+    """
     joined: list[str] = []
     for label in labels:
         if label in _ANSWERS and joined:
@@ -49,7 +54,10 @@ def _with_answers(labels: Sequence[str]) -> list[str]:
 
 
 def _subject_of(caption: str, names: Names) -> str:
-    """Return 人大代表 for 青山镇2026年人大代表结构表."""
+    """Return what a table counts: its caption without the town, the period and layout words.
+
+    青山镇2026年人大代表结构表 gives 人大代表.
+    """
     words = read_period(caption).rest.strip()
     for written, meanings in names.items():
         if any(named.kind == TOWN for named in meanings):

@@ -112,14 +112,14 @@ class FormSlot:
 
     @property
     def is_of_relative(self) -> bool:
-        """Whether the cell's row is about someone other than the form's subject: a relative."""
+        """Whether the cell's row is about another person than the form is, such as a relative."""
         return self.names_person and self.card_name is not None
 
     def counts_nobody(self, *, has_subject: bool) -> bool:
-        """Whether the cell must stay empty because its row or card does not say whom to count.
+        """Whether the cell must stay empty because its row or form does not say whom to count.
 
         A list's only row needs no name: under 乡镇 it is the town's, and under 姓名 that of the
-        paper's subject.
+        deputy whom the paper is about (`has_subject`).
         """
         is_own = names_town(self.named_by) or (has_subject and _NAMING.search(self.named_by))
         if self.is_of_relative or (self.card_name == "" and not has_subject):
@@ -128,7 +128,7 @@ class FormSlot:
 
 
 def bare_label(label: str) -> str:
-    """Return 填报单位 for 填报单位（盖章）：."""
+    """Return a label without spaces, bracketed remarks such as （盖章） and a final colon."""
     return _BRACKETED.sub("", "".join(label.split()))
 
 
@@ -137,9 +137,10 @@ def names_town(label: str) -> bool:
 
 
 def unfilled_offices(text: str) -> list[tuple[int, int]]:
-    """Return the spans for the town's name after each 填报单位： that has no name and no blank.
+    """Return the spans for the town's name after each empty "reporting office" (填报单位) label.
 
-    In 填报单位： 镇（乡）人大主席团 the span covers the gap and 镇（乡）.
+    A label followed by a blank is not empty. In 填报单位： 镇（乡）人大主席团 the span covers the
+    gap and 镇（乡）.
     """
     empty = ((match.end(), match.end()) for match in _UNFILLED_OFFICE.finditer(text))
     return [*empty, *(match.span("gap") for match in _KIND_OF_TOWN.finditer(text))]
@@ -207,12 +208,12 @@ def missing_percent_sign(text: str, start: int, unit: str) -> str:
 
     The form may state it already: in the cell, its headings, a unit's cell, or 单位：% above it.
     """
-    cells = (one for table in (form_cells(text) if unit == "%" else ()) for one in table)
-    cell = next((one for one in cells if one.start == start), None)
+    cells = (entry for table in (form_cells(text) if unit == "%" else ()) for entry in table)
+    cell = next((entry for entry in cells if entry.start == start), None)
     if cell is None:
         return ""
     table = next(dict(rows) for rows in _tables(text) if rows[-1][0] >= cell.line)
-    after = [one.text for one in table[cell.line][cell.column + 1 :]]
+    after = [other.text for other in table[cell.line][cell.column + 1 :]]
     above = lines_above_table(text, [*table.values()]).split("\n")
     units = (line.partition("单位")[2] for line in above if "\t" not in line)
     words = "".join((cell.text, cell.name, *units))
@@ -248,7 +249,7 @@ def _sections(rows: Sequence[tuple[int, list[Cell]]]) -> Iterator[list[FormSlot]
                 cells += _list_cells(line, row, heads, first)
         elif any(_TICK_BOX.search(cell.text) for cell in row):
             continue  # a question with its answers heads no column
-        elif heads and not cells and not (row[0].text and all(one.text for one in heads[-1])):
+        elif heads and not cells and not (row[0].text and all(cell.text for cell in heads[-1])):
             heads.append(row)
         elif words[1:] and (not heads or 2 * sum(map(_is_label, words)) > len(words)):
             yield cells
@@ -303,7 +304,7 @@ def _list_cells(
     line: int, row: Sequence[Cell], heads: Sequence[Sequence[Cell]], first: str
 ) -> Iterator[FormSlot]:
     above = [headings_over(heads, column) for column in range(len(row))]
-    nearest = ["".join(one[-1:]) for one in above]
+    nearest = ["".join(headings[-1:]) for headings in above]
     named = [at for at, cell in enumerate(row) if cell.text and not _is_entry(cell)]
     naming = named or [
         at

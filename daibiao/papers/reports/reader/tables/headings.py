@@ -1,4 +1,4 @@
-"""Find a cell's figure by reading its row and column headings as one sentence."""
+"""Find the statistic that a cell asks for, by reading its row and column headings as a sentence."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -60,7 +60,7 @@ _MONEY = lazy_re("[金费款资]|补[贴助]|收入|支出|投入|结[余转]")
 
 
 def figure_for_headings(labels: Sequence[str], names: Names = NO_NAMES) -> tuple[str, str]:
-    """Return (figure code, ""), or ("", message) if the headings match no figure."""
+    """Return (statistic code, "") for a cell's headings, or ("", message) if none matches."""
     telling = [label for label in labels if is_informative(label)]
     # A figure's own name may hold brackets or 合计, which would be read as narrowing it.
     if len(telling) == 1 and (own := figure_with_own_name(telling[0])):
@@ -96,7 +96,9 @@ def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]
     headings = ["接待日" if (label, units) == ("接待", ["次"]) else label for label in headings]
     headings = [label for label in headings if label and is_informative(label)]
     # A category before its item adds nothing: 代表⇥代表总数.
-    headings = [one for one, then in pairwise([*headings, ""]) if not then.startswith(one)]
+    headings = [
+        heading for heading, then in pairwise([*headings, ""]) if not then.startswith(heading)
+    ]
     if not units and any(map(_SHARE.search, headings)):
         units = ["%"]  # 女代表占比 is no number of women
     if not units and headings and (ending := _TRAILING_UNIT.search(headings[-1])):
@@ -114,7 +116,7 @@ def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]
 
 
 def _read_as_clause(text: str, units: Sequence[str], names: Names) -> tuple[str, str]:
-    """Return (code, "") for the one figure that matches every word, or else ("", message)."""
+    """Return (code, "") for the one statistic that matches every word, or else ("", message)."""
     words = words_of(text, 0, len(text), names)
     times = {word.meaning for word in words if word.role is Role.WHEN} - {"year"}
     unknown = (
@@ -140,7 +142,7 @@ def _read_as_clause(text: str, units: Sequence[str], names: Names) -> tuple[str,
 
 
 def _worded_figures(words: Sequence[Word], units: Sequence[str]) -> Iterator[str]:
-    """Yield the codes of the figures whose declared wording matches a heading's words.
+    """Yield the codes of the statistics whose declared wording matches a heading's words.
 
     A heading has no preceding text, so wordings that need context are tried last.
     """
@@ -162,7 +164,7 @@ def _worded_figures(words: Sequence[Word], units: Sequence[str]) -> Iterator[str
 
 
 def _figure_of_districts(words: str, units: Sequence[str]) -> tuple[str, str]:
-    """Return (code, "") for a heading on 名额 or 缺额, or ("", message) if it is not understood.
+    """Return (code, "") for a heading on seats (名额) or vacancies (缺额), or ("", message).
 
     The general vocabulary would misread 名额 as the seats that are held, at all levels.
     """
@@ -173,7 +175,7 @@ def _figure_of_districts(words: str, units: Sequence[str]) -> tuple[str, str]:
 
 
 def without_item_mark(label: str) -> str:
-    """Return a heading without its number or 其中：."""
+    """Return a heading without its leading list number or "of which" (其中：)."""
     return _A_PART.sub("", _ITEM.sub("", label))
 
 
@@ -195,6 +197,6 @@ def is_informative(heading: str) -> bool:
 
 
 def nouns_in(label: str) -> list[str]:
-    """The words of a label that name what is counted."""
+    """Return the nouns of a label, which name what is counted."""
     words = words_of(label, 0, len(label))
     return [label[word.start : word.end] for word in words if word.role is Role.THING]

@@ -21,7 +21,7 @@ _PERSON = re.compile("姓名|^代表$")
 
 
 def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple[Cell, list[str]]]:
-    """The cells of a table that hold a number, each with the words beside and over it."""
+    """Yield each cell of a table that holds a number, with its row labels and column headings."""
     heads: list[list[Cell]] = []
     first: list[Cell] = []
     for row in rows:
@@ -45,7 +45,7 @@ def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple
 
 
 def _labels(cells: Iterable[Cell]) -> list[str]:
-    """Return the text of the label cells, without padding spaces (村　名) and nil marks."""
+    """Return the texts of the label cells, without padding spaces and cells that mean "none"."""
     return [_SPREAD.sub("", word) for word in words_in([*cells]) if word not in NIL_MARKS]
 
 
@@ -85,7 +85,7 @@ def with_full_name(row_labels: list[str], over: str, names: Names) -> list[str]:
 
 
 def is_among_numbers(cell: Cell, rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether a nil cell is a 无 in a column of numbers.
+    """Whether a cell says "none" (无) in a column of numbers.
 
     A dash or slash does not qualify, since it often means that no number is due.
     """

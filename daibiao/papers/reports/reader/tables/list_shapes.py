@@ -24,7 +24,7 @@ Row = Sequence[Cell]
 class ListShape:
     """The layout of a table that may be filled with one row per record.
 
-    Its `rows` are all empty, or with `is_typed` each already names its subject. `headings` are
+    Its `rows` are all empty, or with `is_typed` each already names whom it is about. `headings` are
     those over each column, from the top; a column that its neighbour covers has none. `header` is
     the text of the last row of headings, and `above` has the lines over the table, the nearest
     first. Typed rows may have empty rows `spare_below`, and `total` is the 合计 row under all, or
@@ -44,7 +44,7 @@ class ListShape:
 
 
 def find_list_shapes(text: str) -> Iterator[ListShape]:
-    """Yield, in order, each table that has headings over rows to fill; blanks must be marked."""
+    """Yield each table that has headings over rows to fill; empty cells must read as `__`."""
     lines, rows, at = text.split("\n"), list[Row](), 0
     starts = []
     for line in lines:

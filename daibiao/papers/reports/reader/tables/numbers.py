@@ -1,4 +1,4 @@
-"""Bind the numbers in a past report's tables, reading row and heading as one sentence.
+"""Find the statistic behind each number in a report's tables, from its row and column headings.
 
 上滩村 under 接待选民（人次） asks what 上滩村接待选民XX人次 asks, so that no word is passed over.
 """
@@ -114,7 +114,7 @@ def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
 
 
 def without_measures(text: str, slots: Iterable[Slot]) -> str:
-    """Return the text with the slots' units replaced by spaces, keeping offsets."""
+    """Return the text with the units of these numbers replaced by spaces, keeping offsets."""
     signs = list(text)
     for slot in slots:
         if number := PLAIN_NUMBER.match(slot.text):
@@ -133,7 +133,10 @@ def in_yuan(label: str) -> str:
 def apply_money_scale(
     binding: NumberBinding, labels: Sequence[str], text_above: str
 ) -> NumberBinding:
-    """Scale money by 万 if the table says so; reject a small amount that has no unit."""
+    """Return a money cell scaled by 10,000 (万) if the table says so.
+
+    A small amount in a table that states no unit is made uncertain.
+    """
     figure = figure_of(binding.figure or "")
     if figure is None or figure.unit != "元":
         return binding
@@ -153,9 +156,10 @@ def apply_money_scale(
 def total_row_figures(
     rows: Sequence[Sequence[SumCell]], figures_above: Mapping[int, str]
 ) -> Iterator[tuple[int, str]]:
-    """Yield (offset, code) for the cells of a final 合计 row.
+    """Yield (offset, statistic code) for the cells of a table's final total (合计) row.
 
-    With a row such as 其他单位 the total is the unfiltered figure, otherwise the sum of the rows.
+    With a row for "others" (其他单位) the total is the unfiltered statistic, otherwise the sum of
+    the rows.
     """
     if not rows or not rows[-1] or not _SUM.fullmatch(rows[-1][0][1]):
         return
@@ -176,7 +180,7 @@ def total_row_figures(
 def total_column_figures(
     rows: Sequence[Sequence[SumCell]], figures: Mapping[int, str]
 ) -> Iterator[tuple[int, str]]:
-    """Yield (offset, code of the year's figure) for each 合计 cell in a row of twelve months."""
+    """Yield (offset, the year's statistic code) for each total cell in a row of twelve months."""
     column = next((at for at, (_, head) in enumerate(rows[0]) if at and _SUM.fullmatch(head)), 0)
     if not column:
         return
@@ -204,7 +208,7 @@ class _TableTitle:
 
 @dataclass(frozen=True)
 class _CellReading:
-    """A cell's certain `figure` code, or else `why` it has none and the `likely` codes."""
+    """A cell's certain statistic code (`figure`), or else `why` it has none and `likely` codes."""
 
     figure: str = ""
     why: str = ""
@@ -220,7 +224,7 @@ def with_cells(
     paragraphs: Sequence[ScopedParagraph],
     town: TownSetting,
 ) -> list[NumberBinding]:
-    """Merge the bindings of prose and of cells; a cell's binding takes precedence."""
+    """Return the numbers read as prose, merged with those read from table cells, which prevail."""
     bare = text.replace(_REVIEW_MARK, " " * len(_REVIEW_MARK))
     cells = _compared_cells(bare, [binding.slot for binding in from_prose], paragraphs, town)
     return [*{binding.slot.start: binding for binding in (*from_prose, *cells)}.values()]
@@ -229,7 +233,7 @@ def with_cells(
 def _compared_cells(
     text: str, slots: Sequence[Slot], paragraphs: Sequence[ScopedParagraph], town: TownSetting
 ) -> Iterator[NumberBinding]:
-    """Yield a binding for each table cell that is just a number, with or without its unit.
+    """Yield each table cell that is just a number, with or without a unit, and its statistic.
 
     A comparison with last year gets this year's cell in the same row as its `compared_slot`.
     """
@@ -253,15 +257,17 @@ def _cell_bindings(
     measured = {slot.start: slot for slot in measured_cells(text, slots)}
     text = without_measures(text, measured.values())
     taken, time_words = {slot.start for slot in slots} - {*measured}, _time_words(text)
-    all_cells = {one.start: one for cells in form_cells(text) for one in cells}
-    blanks = {start: one for start, one in all_cells.items() if one.is_blank}
-    card_names = {start: one.card_name for start, one in all_cells.items()}
+    all_cells = {entry.start: entry for cells in form_cells(text) for entry in cells}
+    blanks = {start: entry for start, entry in all_cells.items() if entry.is_blank}
+    card_names = {start: entry.card_name for start, entry in all_cells.items()}
     for rows in tables_in(text):
         selection = _selection_at(text, rows[0][-1].start, paragraphs, town)
         is_whole = not (selection.doubt or selection.names)
         title = _TableTitle(caption_of(text, rows), _table_subject(text, rows))
         text_above, read = lines_above_table(text, rows), dict[int, _CellReading]()
-        numbers = [one for one in _labelled(rows, blanks, names) if taken.isdisjoint(one[0].places)]
+        numbers = [
+            pair for pair in _labelled(rows, blanks, names) if taken.isdisjoint(pair[0].places)
+        ]
         for cell, labels in numbers if is_whole else ():
             untimed, time = split_time(labels, frame)
             read_labels = [time_words.get(label, in_yuan(label)) for label in untimed]
@@ -277,7 +283,7 @@ def _cell_bindings(
             read[cell.start] = (
                 _CellReading(why=why) if why else _read_headings(readings, about, time, town)
             )
-        figures = _with_totals(rows, {start: one.figure for start, one in read.items()})
+        figures = _with_totals(rows, {start: result.figure for start, result in read.items()})
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
             reading = read.get(cell.start, _CellReading(why=_NOT_OF_THE_YEAR))
@@ -295,7 +301,7 @@ def _cell_bindings(
 
 
 def _without_guessed_sums(bindings: Iterable[NumberBinding], text: str) -> Iterator[NumberBinding]:
-    """Yield the bindings, removing the suggested figures of blanks that sum the rows above."""
+    """Yield the numbers, removing the suggested statistics of blanks that sum the rows above."""
     sums = {
         cell.start
         for cell, _ in column_sums(text)
@@ -309,13 +315,13 @@ def _without_guessed_sums(bindings: Iterable[NumberBinding], text: str) -> Itera
 def _read_headings(
     readings: list[list[str]], title: _TableTitle, time: HeadingTime, town: TownSetting
 ) -> _CellReading:
-    """Return the figure that a cell's headings name, or else the queries that they may mean."""
+    """Return the statistic that a cell's headings name, or else the queries that they may mean."""
     code, why = _first_match(readings, title.subject, town.names)
     is_sum_of_rows = any(map(names_total, readings[0][:1]))
     queries = [] if is_sum_of_rows else read_cross_cell(readings[0], title.caption, town)
     if any(map(names_share, readings[0][-1:])):
-        queries = [one for one in queries if require_figure(one.code).unit == "%"]
-    if code and (not queries or any(_has_same_rows(code, one.code) for one in queries)):
+        queries = [query for query in queries if require_figure(query.code).unit == "%"]
+    if code and (not queries or any(_has_same_rows(code, query.code) for query in queries)):
         return _CellReading(*_in_its_time((code, why), time))
     # Under a title of suggestions, 道路交通 is not the category of opinions that has this name.
     why = why or _OF_ANOTHER_REGISTER
@@ -334,7 +340,7 @@ def _has_same_rows(code: str, other: str) -> bool:
 def _with_first_offers(
     binding: NumberBinding, codes: Iterable[str], town: TownSetting
 ) -> NumberBinding:
-    """Return the binding with `codes`, filtered by its selection, as its first suggestions."""
+    """Return the number with `codes`, under its record filters, as its first suggestions."""
     narrowed = (binding.selection.narrow(code, town) for code in codes)
     offers = [link_to(code) for code, left in narrowed if not left]
     if not offers or binding.figure:
@@ -343,7 +349,7 @@ def _with_first_offers(
 
 
 def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:
-    """Whether a figure omits matters received before the period that the form may want counted.
+    """Whether a statistic omits matters received before the period that the form may want.
 
     For a later quarter, 已答复 counts only replies to matters received in that quarter.
     """
@@ -352,7 +358,7 @@ def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:
 
 
 def _with_totals(rows: Sequence[list[Cell]], figures: dict[int, str]) -> dict[int, str]:
-    """Return `figures` (cell offset → code) with the codes of the 合计 row and column added."""
+    """Return `figures` (cell offset → statistic code) with the total row and column added."""
     cells = [[(cell.start, cell.text) for cell in row] for row in rows]
     figures = figures | dict(total_column_figures(cells, figures))
     return figures | dict(total_row_figures(cells, figures))
@@ -366,7 +372,7 @@ def _in_its_time(match: tuple[str, str], time: HeadingTime) -> tuple[str, str]:
 def _selection_at(
     text: str, offset: int, paragraphs: Sequence[ScopedParagraph], town: TownSetting
 ) -> RowSelection:
-    """Return the selection at `offset`, marked as guessed if the form's period is unclear."""
+    """Return the record filters at `offset`, flagged as guessed if the form's period is unclear."""
     above = paragraphs[: bisect(paragraphs, offset, key=attrgetter("start"))]
     selection = above[-1].selection if above else RowSelection(subject=town.owner)
     is_unclear = period_of_form(text).is_unclear and not town.frame.years
@@ -391,7 +397,7 @@ def _for_its_rows(
     town: TownSetting,
     title: str,
 ) -> NumberBinding:
-    """Return a cell's binding filtered by the selection, or with the classifier's suggestions."""
+    """Return the cell with `selection` applied to its statistic, or else with suggestions."""
     if binding.why == _NOT_OF_THE_PERIOD:
         return binding
     if binding.figure:
@@ -404,8 +410,10 @@ def _for_its_rows(
             return replace(binding.rejected(why), offers=() if left else binding.offers)
         is_partial = _lacks_earlier_matters(code, town.frame)
         return binding.rejected(_ONLY_NEW_MATTERS) if is_partial else binding
-    headings = [one for one in labels if is_informative(one) and one not in town.names] or labels
-    units = [found for one in headings for found in _UNIT_IN_BRACKETS.findall(one)]
+    headings = [
+        label for label in labels if is_informative(label) and label not in town.names
+    ] or labels
+    units = [found for heading in headings for found in _UNIT_IN_BRACKETS.findall(heading)]
     words, unit = _UNIT_IN_BRACKETS.sub("", "".join(headings)), "".join(units[-1:])
     is_share = any(map(names_share, headings[-1:]))
     unit = "%" if is_share else unit  # 办结率 under 建议（件） is no number of 件
@@ -413,7 +421,7 @@ def _for_its_rows(
     untimed, time = split_time(labels, town.frame)
     guesses = [] if untimed == [SUBTOTAL] else guesses  # it does not say of what
     links = [links_of_label(label, BlankContext(words, unit)) for label, _ in guesses]
-    codes = [time.narrow(one.operands[0].key) for own in links for one in own if not one.formula]
+    codes = [time.narrow(link.operands[0].key) for own in links for link in own if not link.formula]
     narrowed = (selection.narrow(code, town) for code in codes if code)
     offers = tuple(link_to(code) for code, left in narrowed if not left)
     is_sure = bool(offers and links[0] and codes[0]) and guesses[0][1] >= LIKELY_PROBABILITY
@@ -423,9 +431,10 @@ def _for_its_rows(
 
 
 def _under_name(card_name: str | None, labels: list[str], town: TownSetting) -> list[list[str]]:
-    """Return a list of one reading: the cell's labels, led by the name typed on its form.
+    """Return a list of one item: the cell's labels, led by the name typed on its form.
 
-    The name is left out if it is the paper's subject, by which more figures can be filtered.
+    The name is left out if the whole paper is about that person, group or home, by which more
+    statistics can be filtered.
     """
     if not card_name or card_name in labels:
         return [labels]
@@ -480,7 +489,7 @@ def _first_match(readings: list[list[str]], subject: list[str], names: Names) ->
 
 
 def _match(labels: list[str], subject: list[str], names: Names) -> tuple[str, str]:
-    """Return (code, "") or ("", reason) for a cell; retry with the table's subject if need be."""
+    """Return (statistic code, "") or ("", reason) for a cell; retry with what the table counts."""
     match = figure_for_headings(labels, names)
     if subject and not match[0]:
         return _match_with_subject(labels, subject, names) or match
@@ -496,7 +505,7 @@ def _match_with_subject(
 
 
 def _cell_binding(cell: Cell, match: tuple[str, str]) -> NumberBinding:
-    """Build a cell's binding. `match` is the result of `figure_for_headings`."""
+    """Return a cell as a number with its statistic; `match` is (code, why there is none)."""
     comparison = match[0].partition(AGAINST)[2]
     words = (
         cell.text[1:]

@@ -1,4 +1,4 @@
-"""Find the two columns of which a table's rate is the quotient, and work it out."""
+"""Find the numerator and denominator columns of a table's rate, and compute the rate."""
 
 from collections.abc import Sequence
 from decimal import Decimal
@@ -25,25 +25,29 @@ def rate_columns(columns: Sequence[Headings]) -> dict[int, tuple[int, int]]:
     rates = {}
     for at, label in enumerate(labels):
         if named := _RATE.fullmatch(label):
-            before = [one for one in range(at) if not _RATE.fullmatch(labels[one])]
-            group = [one for one in before if columns[one][:-1] == columns[at][:-1]]
-            parts = [one for one in group if labels[one] == named["part"]]
+            before = [column for column in range(at) if not _RATE.fullmatch(labels[column])]
+            group = [column for column in before if columns[column][:-1] == columns[at][:-1]]
+            parts = [column for column in group if labels[column] == named["part"]]
             if not named["part"]:
-                parts = [one for one in group if one == at - 1]
-            wholes = [one for one in group if one not in parts and _WHOLE.fullmatch(labels[one])]
+                parts = [column for column in group if column == at - 1]
+            wholes = [
+                column
+                for column in group
+                if column not in parts and _WHOLE.fullmatch(labels[column])
+            ]
             if len(parts) == len(wholes) == 1:
                 rates[at] = parts[0], wholes[0]
     return rates
 
 
 def _counted(headings: Headings) -> str:
-    """Return 办结 for 已办结数（件）."""
+    """Return what a column counts: its last heading without affixes (办结 for 已办结数（件）)."""
     match = _COUNT.fullmatch(bare_label("".join(headings[-1:])))
     return match["words"] if match else ""
 
 
 def rate_words(part: str, whole: str, heading: str) -> str:
-    """Return the rate of two cells, with a % unless its heading has one; "" without numbers."""
+    """Return `part` / `whole` as a percentage, with % unless `heading` has it; "" if unknown."""
     is_known = _NUMBER.fullmatch(part) and _NUMBER.fullmatch(whole)
     value = rate(Decimal(part), Decimal(whole)) if is_known else None
     sign = "" if {"%", "％"} & {*heading} else "%"

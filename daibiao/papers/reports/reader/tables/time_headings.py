@@ -1,4 +1,4 @@
-"""Read the heading of a row or a column that is a period: 本季度, 本年累计, 上年同期, 二季度."""
+"""Parse a row or column heading that names a period: 本季度, 本年累计, 上年同期, 二季度."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -39,7 +39,7 @@ class HeadingTime:
     is_countable: bool = True
 
     def narrow(self, code: str) -> str:
-        """Return the figure code limited to these days; "" if that is not possible."""
+        """Return the statistic code limited to these days; "" if that is not possible."""
         if not self.is_countable:
             return ""
         # What there is on the cut-off day is the same for the year so far, but for no other part.
@@ -71,7 +71,7 @@ def period_of_form(text: str) -> NamedPeriod:
     named = [*period_lines(line for line in head if "。" not in line)] if "\t" in text else []
     if not named:
         return NamedPeriod(rest="")
-    part = next((one for one in named if one.ends or one.is_unclear), named[0])
+    part = next((period for period in named if period.ends or period.is_unclear), named[0])
     return part if part.names_a_year else replace(part, year=named[0].year)
 
 

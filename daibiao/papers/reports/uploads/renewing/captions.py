@@ -1,4 +1,4 @@
-"""Captions of pictures that could not be imported."""
+"""Flag the captions of pictures that could not be imported."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,7 @@ CAPTION = re.compile(
 
 
 def caption_edits(template: str, pictures: Sequence[int]) -> Iterator[TextEdit]:
-    """Flag each caption that has lost its picture: 图1 代表接待选民."""
+    """Yield an edit that flags each caption (图1 代表接待选民) that has no picture beside it."""
     for match in CAPTION.finditer(template):
         if any(_are_side_by_side(template, place, match.start()) for place in pictures):
             continue

@@ -1,4 +1,4 @@
-"""Remove the debris of a copied text where there is only one correction."""
+"""Remove the leftovers of copying from a text, where only one correction is possible."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,7 +16,7 @@ _WRONG_SEPARATOR = re.compile(r"[＼\\]")
 
 
 def is_cleaned(finding: Finding) -> bool:
-    """Whether renewal fixes the finding automatically."""
+    """Whether the finding is fixed automatically when a past report is updated."""
     return is_cut_out(finding) or (
         finding.kind == SEPARATORS and bool(_WRONG_SEPARATOR.search(finding.quote))
     )

@@ -102,7 +102,7 @@ def _line_of(text: str, row: Sequence[Cell]) -> str:
 
 
 def is_permanent_date(text: str, place: int) -> bool:
-    """Whether the cell at offset `place` has a lasting date, by a heading such as 建成时间."""
+    """Whether the cell at offset `place` has a date that stays true, such as a founding date."""
     return place in _permanent_date_offsets(text)
 
 

@@ -1,4 +1,4 @@
-"""Numbers that match a figure but still need the clerk's confirmation."""
+"""Find the numbers that match a statistic but still need the clerk's confirmation."""
 
 from collections.abc import Sequence
 
@@ -21,7 +21,7 @@ _KIND_OF_PLACE = lazy_re(
 def find_doubts(
     text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
-    """Map offsets to doubts raised by the table, the registers or last year's number."""
+    """Map the offset of each number that should not be filled automatically to the reason."""
     settled = {binding.slot.start for binding in bindings if binding.is_chosen}
     doubts = {
         **find_unaligned_numbers(text, bindings),
@@ -38,7 +38,10 @@ def find_doubts(
 def _villages_of_one_kind(
     text: str, bindings: Sequence[NumberBinding], context: ReportContext
 ) -> dict[int, str]:
-    """Return doubts by offset on counts of only villages or communities; the figure has both."""
+    """Return a doubt, by offset, for each count of only villages or only communities.
+
+    The statistic counts both together.
+    """
     doubts = {}
     for slot in (binding.slot for binding in bindings if binding.figure == VILLAGES):
         counted = _KIND_OF_PLACE.match(text, slot.start)
@@ -53,7 +56,7 @@ def _villages_of_one_kind(
 
 
 def _people_of_households(text: str, bindings: Sequence[NumberBinding]) -> dict[int, str]:
-    """Return a doubt, by offset, for each 15人 of 4户15人 not matched to household members."""
+    """Return a doubt, by offset, for each count of household members (4户15人) that was misread."""
     return {
         binding.slot.start: "这是各户的人口数，没有对上台账里的数"
         for binding in bindings
@@ -74,7 +77,9 @@ def _last_of_three_classes(
     class_c = context.values.get(CLASS_C) if any(b.figure == CLASS_D for b in bindings) else None
     if not (class_c and class_c.value):
         return {}
-    told = {text.count("\n", 0, one.slot.start) for one in bindings if CLASS_C in one.code}
+    told = {
+        text.count("\n", 0, binding.slot.start) for binding in bindings if CLASS_C in binding.code
+    }
     return {
         binding.slot.start: "台账里另有C类（列入计划）的建议，这一段没有写到，请核对是否算在这里"
         for binding in bindings

@@ -50,7 +50,7 @@ _OPENING_CHARS = 200
 
 
 def opening_edits(text: str, year: int, names: Names) -> Iterator[TextEdit]:
-    """Yield edits that flag a past report's number, dates, and a speaker not in the roster."""
+    """Yield edits that flag a past report's document number, dates, and an unknown speaker."""
     old = parse(text).reported_year()
     if old is None or old == year:
         return

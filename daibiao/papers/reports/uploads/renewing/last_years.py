@@ -1,8 +1,7 @@
-"""Mark the sentences that are true only of last year, for the clerk to keep, edit or delete.
+"""Flag the sentences that are true only of last year, for the clerk to keep, edit or delete.
 
-The mark is part of the text, like 【待核】, so that no copy of the report loses it.
-
-Sentences about one case may have no date or number. They are recognised because they name
+The review mark is part of the text, like 【待核】, so that no copy of the report loses it.
+Sentences about one incident may have no date or number. They are recognised because they name
 something specific, and report what happened rather than what is always done.
 """
 
@@ -128,7 +127,7 @@ _LEADERS = lazy_re(r"习近平|毛泽东|邓小平|江泽民|胡锦涛")
 
 
 def end_of_account(text: str, outlook: int) -> int:
-    """Return the offset where the account of work ends, at `outlook` at the latest."""
+    """Return the offset where the review of past work ends and problems or future plans begin."""
     match = _ACCOUNT_ENDS.search(text, 0, outlook)
     return max(text.rfind(stop, 0, match.start() + 1) for stop in "。\n") if match else outlook
 
@@ -153,8 +152,8 @@ def find_case(sentence: str) -> str:
 class DatedSentence:
     """A sentence that holds for one year only, with the words that show it (`named`).
 
-    A month or a person alone does not make it `is_sure`: it then stays unmarked if its numbers were
-    recounted.
+    A month or a person alone does not make it `is_sure`: such a sentence is not flagged if its
+    numbers were recounted.
     """
 
     start: int
@@ -234,7 +233,7 @@ def _prose_sentences(text: str) -> Iterator[tuple[int, str, re.Match[str]]]:
 
 
 def _outlook_start(text: str) -> int:
-    """Where the plans begin; the end of a text that has none."""
+    """Return the offset of the section on next year's plans, or the text's length if none."""
     outlook = _OUTLOOK.search(text, text.find("\n") + 1)
     return outlook.start() if outlook else len(text)
 
@@ -242,7 +241,7 @@ def _outlook_start(text: str) -> int:
 def _dated_rows(
     rows: Iterable[tuple[int, str, str]], marked_starts: Container[int]
 ) -> Iterator[DatedSentence]:
-    """Yield each row once, unless it is already marked as a sentence."""
+    """Yield each table row once as a dated sentence, unless it starts at one of `marked_starts`."""
     for start, row, named in {row[0]: row for row in rows}.values():
         if start not in marked_starts:
             yield DatedSentence(start, start + len(row), row, (named,), is_sure=True)
@@ -274,7 +273,7 @@ def _detect_by_cues(
         if str(about) not in years and pattern.search(sentence):
             named[name] = True
     campaigns = find_campaigns(sentence, with_sequels=True)
-    named |= {one.name: True for _, one in campaigns if about > one.first.year}
+    named |= {campaign.name: True for _, campaign in campaigns if about > campaign.first.year}
     named |= {name: True for name in find_certain_town_names(sentence) if name not in own}
     named = dict(local_names) | named
     if not named:
@@ -298,7 +297,7 @@ def _detect_continuation(start: int, sentence: str) -> DatedSentence | None:
 
 
 def _detect_lead_in(start: int, sentence: str) -> Iterator[DatedSentence]:
-    """Yield a sentence about earlier times that only introduces the marked one after it."""
+    """Yield the sentence if it describes earlier times, as a lead-in to the dated one after it."""
     if _LEADS_UP.search(sentence):
         yield DatedSentence(start, start + len(sentence), sentence, (LEADS_UP,), is_sure=False)
 
@@ -378,7 +377,7 @@ def _as_deletion(finding: Finding) -> Finding:
 
 
 def old_picture_finding(place: int) -> Finding:
-    """Return the finding for last year's picture, which only a person can judge."""
+    """Return the warning that the picture at offset `place` comes from an earlier report."""
     return Finding(place, place, KIND, "R002", "warning", "图片", OLD_PICTURE, None)
 
 

@@ -1,4 +1,4 @@
-"""Fill name placeholders: the town for XXX镇, and the homes for a list of placeholders."""
+"""Fill the blanks for names: the town's for XXX镇, and deputies' homes for a list of blanks."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -16,8 +16,10 @@ _SUFFIX = re.compile(r"[^\S\t\n]?(?:街道|镇|乡(?:镇(?!长))?)")
 
 @dataclass(frozen=True, kw_only=True)
 class KnownNames:
-    """The names that the registers hold. `homes` begins with the town-level home, `sittings` are
-    the sessions of the congress. `above` names the town's county and city.
+    """The names from the records that can be filled into a report.
+
+    `homes` begins with the town-level home, and `sittings` are the sessions of the congress.
+    `above` names the town's county and city.
     """
 
     town: str

@@ -1,4 +1,4 @@
-"""Replace the numbers of a past report with the values of their figures."""
+"""Replace the numbers of a past report with the current values of their statistics."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -46,7 +46,7 @@ _OF_ONE_SESSION = re.compile(r"@in=\d{1,2}(?![\d-])|@of=session")
 
 
 def bind_repeats(text: str, bindings: Sequence[NumberBinding]) -> Iterator[NumberBinding]:
-    """Yield, for each back reference such as 上述22件, the figure of the number that it repeats."""
+    """Yield each back reference (上述22件) with the statistic of the number that it repeats."""
     taken = {binding.slot.start for binding in bindings}
     for match in _BACK_REFERENCE.finditer(text):
         start, end = match.span("at")
@@ -71,7 +71,10 @@ def _is_repeated(binding: NumberBinding, reference: re.Match[str]) -> bool:
 def bindings_of(
     template: str, context: ReportContext, read: Sequence[NumberBinding] | None = None
 ) -> tuple[NumberBinding, ...]:
-    """Return each number and blank with the figure it counts; `read` replaces the reader's."""
+    """Return each number and blank of the template with its statistic, uncertain if in doubt.
+
+    `read` gives the numbers and their statistics, if the template is not to be read again.
+    """
     bindings = context.figures_in(template) if read is None else read
     checked = [*_reject_doubted(template, bindings, context)]
     checked = [_between_readings(binding, context) for binding in checked]
@@ -80,21 +83,21 @@ def bindings_of(
 
 
 def _between_readings(binding: NumberBinding, context: ReportContext) -> NumberBinding:
-    """Return a number unfilled, with choices, if it may mean figures with different values.
+    """Return the number unfilled, with choices, if it may mean statistics of different values.
 
-    For a rate, the quotient of the counts beside it comes first: a reader will check it against
-    them.
+    For a rate, the quotient of the counts beside it comes first: whoever reads the report will
+    check the rate against them.
     """
     is_to_fill = binding.is_either and (binding.slot.is_placeholder or context.frame.year is None)
     first = context.values.get(binding.best)
     if binding.is_chosen or not (is_to_fill and first and first.value):
         return binding
     others = filter(None, map(context.values.get, binding.also_true))
-    rivals = [one for one in others if one.value and one.value != first.value]
+    rivals = [other for other in others if other.value and other.value != first.value]
     if not rivals:
         return binding
     why = f"可以指{first.name}，也可以指{rivals[0].name}，两个数不同，请选一个"
-    readings = [first.code, *(one.code for one in rivals)]
+    readings = [first.code, *(rival.code for rival in rivals)]
     if base := figure_of(require_figure(first.code).denominator):
         why = f"照前面两个数算，与台账的{first.name}不同：台账以{base.name}为基数，请选一个"
         readings.reverse()
@@ -103,7 +106,10 @@ def _between_readings(binding: NumberBinding, context: ReportContext) -> NumberB
 
 
 def counts_nothing(template: str, binding: NumberBinding) -> bool:
-    """Whether a number is no count: it is in a standing rule, a form's footnote or 人手一份."""
+    """Whether a number is no count: it is in a standing rule, a form's footnote or an idiom.
+
+    人手一份 is such an idiom.
+    """
     is_set_phrase = bool(binding.selection.part) and binding.slot.text.startswith("一")
     is_note = is_note_of_form(template, binding.slot.start) and not binding.slot.is_placeholder
     return is_set_phrase or is_note or is_standing_rule(template, binding.slot)
@@ -143,7 +149,7 @@ def number_edit(binding: NumberBinding, context: ReportContext, template: str = 
 
 
 def withholding_reason(binding: NumberBinding, context: ReportContext) -> str:
-    """Return why the figure's value is not filled in, or "" if it is."""
+    """Return why a number is not filled with its statistic's value, or "" if nothing bars it."""
     counted = context.values.get(binding.figure or "")
     problem = (
         comparison_problem(binding, context.values)
@@ -165,7 +171,7 @@ def withholding_reason(binding: NumberBinding, context: ReportContext) -> str:
 
 
 def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
-    """Whether a figure is for months that have begun, and is not 0 for the whole period."""
+    """Whether a statistic is for months that have begun, and is not 0 for the whole period."""
     match, period = _OF_MONTHS.fullmatch(counted.code), context.town.period
     whole = context.values.get(match["whole"]) if match else None
     if not (match and period and whole and whole.value):
@@ -174,7 +180,7 @@ def _is_past_months(counted: FigureValue, context: ReportContext) -> bool:
 
 
 def _only_answered_message(binding: NumberBinding, counted: FigureValue | None) -> str:
-    """Return why 解决 is not filled from an unchosen figure that counts mere replies, or ""."""
+    """Return why "solved" (解决) is not filled from a statistic that also counts replies, or ""."""
     if counted is None or binding.is_chosen:
         return ""
     if binding.slot.verb not in _OVERSTATING_VERBS.get(base_of(counted.code), ()):
@@ -184,7 +190,10 @@ def _only_answered_message(binding: NumberBinding, counted: FigureValue | None) 
 
 
 def _which_session_message(slot: Slot, counted: FigureValue | None, context: ReportContext) -> str:
-    """Return why 应到代表58名 is not filled from the sum of several sessions, or ""."""
+    """Return why one session's head count is not filled from the sum of several sessions, or "".
+
+    Example: 应到代表58名.
+    """
     if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
         return ""
     held = context.values.get("sessions.held")
@@ -194,10 +203,10 @@ def _which_session_message(slot: Slot, counted: FigureValue | None, context: Rep
 
 
 def is_doubtful_zero(counted: FigureValue, values: Values) -> bool:
-    """Return whether a filtered figure may be 0 only because the records use other words.
+    """Return whether a filtered statistic may be 0 only because the records use other words.
 
-    That is ruled out if each of its filters has rows in some other figure of its register, and for
-    a query, which is unknown unless its names are in use and its columns are filled.
+    That is ruled out if each of its filters has rows in some other statistic of its register, and
+    for a query, which is unknown unless its names are in use and its columns are filled.
     """
     base, *filters = without_subject(counted.code).split("@")
     if counted.value or not filters:

@@ -1,7 +1,7 @@
 """Classify sentences and clauses as specific to one year, by character unigrams and bigrams.
 
-No list can name every project, place and story. `tools/train/one_year.py` fits the weights;
-they only ever put a question to the clerk.
+No list can name every project, place and incident. `tools/train/one_year.py` fits the weights; they
+only ever put a question to the clerk.
 """
 
 import re
@@ -44,7 +44,7 @@ def is_dated_sentence(sentence: str, threshold: float = SENTENCE_THRESHOLD) -> b
 def find_dated_clause(
     sentence: str, is_confirmed: Callable[[int, int], bool], threshold: float
 ) -> str:
-    """Return the most dated clause above `threshold`, or "": 营商环境、消防等3个报告.
+    """Return the clause most likely to hold for one year only, if above `threshold`; else "".
 
     Clauses for whose range `is_confirmed` holds are skipped.
     """

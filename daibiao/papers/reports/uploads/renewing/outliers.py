@@ -1,8 +1,8 @@
-"""Doubt a binding whose value is several times larger or smaller than last year's number.
+"""Find the numbers whose recounted value is several times larger or smaller than last year's.
 
 This catches silent misreadings (45 visitors of one home taken for the town's 296, 74 deputies for
-the 2 by-elected) and half-entered registers. It applies only to a report that is evidently the
-town's own, since most numbers of a model text are far off.
+the 2 by-elected) and half-entered registers. It applies only to a report that evidently comes from
+this town, since most numbers of a sample text are far off.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -88,7 +88,7 @@ def _depends_on(binding: NumberBinding, doubted: NumberBinding | None) -> bool:
 
 
 def _is_derived(binding: NumberBinding) -> bool:
-    """Whether it is a rate or a difference, whose size proves nothing."""
+    """Whether the number is a rate or a difference, whose size proves nothing."""
     return binding.slot.unit in {"%", "％"} or AGAINST in (binding.figure or "")
 
 

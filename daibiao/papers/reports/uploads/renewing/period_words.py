@@ -40,7 +40,7 @@ def is_same_part_of_year(old: Period, new: Period) -> bool:
     """
     is_same_day = (old.first.month, old.first.day) == (new.first.month, new.first.day)
     is_of_a_year = new.book_years[0] == new.book_years[1]
-    are_years = all((one.last - one.first).days > _NINE_MONTHS for one in (old, new))
+    are_years = all((period.last - period.first).days > _NINE_MONTHS for period in (old, new))
     ends_alike = are_years or old.last.month == new.last.month
     return is_same_day and is_of_a_year and ends_alike and old.is_about_as_long_as(new)
 

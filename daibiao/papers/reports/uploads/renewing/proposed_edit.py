@@ -1,4 +1,4 @@
-"""The change that a rule of renewal proposes; `drafts/compose.py` makes it in the document."""
+"""A text change proposed for updating a past report; `drafts/compose.py` applies it."""
 
 from dataclasses import dataclass
 
@@ -7,9 +7,10 @@ UNCHECKED = "【待核】"
 
 @dataclass(frozen=True, kw_only=True)
 class TextEdit:
-    """A replacement of `start:end` by `text`, which may be the value of `figure` over `per`.
+    """A replacement of `start:end` by `text`, which may be the value of the statistic `figure`.
 
-    `is_open` means that it is left for the clerk to fill or confirm, and `why` gives the reason.
+    `per` is the multiple (万, 亿) in which that value is written. `is_open` means that the text is
+    left for the clerk to fill or confirm, and `why` gives the reason.
     """
 
     start: int

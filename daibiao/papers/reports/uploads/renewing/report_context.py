@@ -1,4 +1,4 @@
-"""Everything that renewing and reviewing a report need from the database."""
+"""The data from the database that is needed to update or review a report."""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -18,11 +18,12 @@ from daibiao.text.prose.lexicon.vocabulary import Names
 
 @dataclass(frozen=True, kw_only=True)
 class ReportContext:
-    """The year, names and figure values needed to fill or review a report.
+    """The year, names and statistic values needed to fill or review a report.
 
-    Stocks are counted on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
-    lists of names or days. `town` is the context for parsing its text. Of a draft's chips, `prose`
-    are the codes of those that quote somebody's wording.
+    What exists at a time, such as deputies in office, is counted on `cut_off`. `last_year` is last
+    year's signed text. `lists` maps codes to lists of names or days. `town` is the context for
+    parsing the text. `prose` are the codes of the draft's live values that quote somebody's
+    wording.
     """
 
     known: KnownNames
@@ -52,9 +53,9 @@ class ReportContext:
         return self.town.remembered
 
     def figures_in(self, text: str) -> list[NumberBinding]:
-        """Return each number of the text with the figure that it counts or may count.
+        """Return each number of the text with the statistic that it states or may state.
 
-        A candidate is accepted if the old number equals last year's value of that figure.
+        A candidate is accepted if the old number equals last year's value of that statistic.
         """
         named = self.bindings.get(text) or name_figures(text, self.town)
         return [self._with_last_years_proof(binding) for binding in named]
@@ -68,7 +69,7 @@ class ReportContext:
         return replace(binding, figure=binding.best) if is_equal else binding
 
     def facts(self, numbers: Iterable[BoundNumber]) -> Facts:
-        """Return the proofreading facts for a text with these numbers."""
+        """Return what the proofreader needs to know to check a text with these numbers."""
         return Facts(
             numbers=tuple(numbers),
             confirmed=self.confirmed,
@@ -81,7 +82,7 @@ class ReportContext:
 
 
 def last_years_code(binding: NumberBinding) -> str:
-    """Return the code for last year's value of a number's best candidate figure, or ""."""
+    """Return the code for last year's value of a number's best candidate statistic, or ""."""
     is_offered = binding.best and not (binding.figure or binding.why or binding.slot.is_placeholder)
     is_plain = is_offered and binding.may_be_recorded and AGAINST not in binding.best
     return f"{binding.best}{AGAINST}{LAST_YEAR}" if is_plain else ""

@@ -1,4 +1,4 @@
-"""Find approximate shares (占三成, 接近二十分之一), which change yearly and have no figure."""
+"""Flag approximate shares (占三成, 接近二十分之一), which change yearly and cannot be recounted."""
 
 import re
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ ROUGH_SHARE_MESSAGE = "说的是大约占多少，请按今年的数核对"
 
 
 def rough_share_edits(text: str) -> Iterator[TextEdit]:
-    """Flag the approximate shares of a past report, except in plans and legal thresholds."""
+    """Yield edits that flag approximate shares, except in future plans and legal thresholds."""
     has_share = _SHARE.search(text) is not None
     for line in paragraphs_of(text, SelectionCarrier(text, NO_TOWN)) if has_share else ():
         for match in _SHARE.finditer(text, line.start, line.end):

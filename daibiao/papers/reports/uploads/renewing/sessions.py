@@ -19,7 +19,10 @@ from daibiao.text.prose.document import parse
 
 
 def session_edits(text: str, held: Sequence[NamedSession], cut_off: date) -> Iterator[TextEdit]:
-    """Replace each known session and its date with this year's; unknown ones are left."""
+    """Yield edits that replace last year's congress sessions and their dates with this year's.
+
+    A session without a recorded successor is left as it is.
+    """
     if parse(text).reported_year() != cut_off.year - 1 or not held:
         return
     for match in SESSION_NAME.finditer(text):
@@ -41,7 +44,7 @@ def session_edits(text: str, held: Sequence[NamedSession], cut_off: date) -> Ite
 def _successor_of_first(
     named: re.Match[str], held: Sequence[NamedSession], cut_off: date
 ) -> NamedSession | None:
-    """Return this year's session for the first of two named together, if both share a 届."""
+    """Return this year's session for the first of two named together, if both are of one term."""
     term, number = (int(to_number(named[part] or "0") or 0) for part in ("term", "earlier"))
     new = sitting_a_year_later((term, number), None, held, cut_off) if number else None
     later = successor_of(named, held, cut_off) if new else None
@@ -59,7 +62,7 @@ def day_before(text: str, session: int) -> tuple[int, int] | None:
 
 
 def _format_day(day: date, *, in_digits: bool) -> str:
-    """The day as 2026年2月16日, or 二〇二六年二月十六日."""
+    """Format a date in digits (2026年2月16日) or in Chinese numerals (二〇二六年二月十六日)."""
     if in_digits:
         return format_day(day)
     year = "".join("〇一二三四五六七八九"[int(digit)] for digit in str(day.year))

@@ -1,4 +1,4 @@
-"""Detect which town wrote a report, and replace a neighbour's name with ours."""
+"""Detect which town wrote a report, and replace another town's name with the user's town."""
 
 import re
 from collections.abc import Iterator
@@ -40,7 +40,10 @@ _CONTEXT_CHARS = 8
 
 
 def source_town_of(text: str, town: str = "") -> str | None:
-    """Return the town in the title, else in the byline or signature, or None. `town` is ours."""
+    """Return the town that wrote the text, by its title, byline or signature; None if unknown.
+
+    `town` is the user's town.
+    """
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     title = _ITS_YEAR.sub("", lines[0]) if lines else ""
     if town and town in title:
@@ -68,7 +71,10 @@ def town_edits(text: str, town: str) -> Iterator[TextEdit]:
 
 
 def kind_edits(text: str, town: str) -> Iterator[TextEdit]:
-    """Yield edits that swap 乡 and 镇 in 全乡, 乡党委 etc. to suit `town`; not in town names."""
+    """Yield edits that swap the words for township and town (全乡, 镇党委) to suit `town`.
+
+    Names of towns are left alone.
+    """
     theirs, ours = (source_town_of(text, town) or town)[-1:], town[-1:]
     if {theirs, ours} != {"乡", "镇"}:
         return
@@ -82,7 +88,7 @@ def kind_edits(text: str, town: str) -> Iterator[TextEdit]:
 
 
 def flag_third_towns(text: str, town: str) -> Iterator[TextEdit]:
-    """Yield an edit that flags each byline or signature town that is not ours or the writer."""
+    """Yield an edit to flag each town in a byline or signature that is not `town` or the writer."""
     lines, own = [*re.finditer(r"\S.*", text)], {town, source_town_of(text, town)}
     for line in {
         line.start(): line for line in (*lines[1:_HEAD_LINES], *lines[1:][-_FOOT_LINES:])
@@ -97,7 +103,7 @@ def flag_third_towns(text: str, town: str) -> Iterator[TextEdit]:
 
 
 def short_name_pattern(writer: str | None, town: str) -> re.Pattern[str] | None:
-    """Return a pattern for the neighbour's name without 镇 (建设美丽柳泉), or None.
+    """Return a pattern for another town's name without its suffix (柳泉 for 柳泉镇), or None.
 
     It may be an ordinary word, so matches are flagged instead of replaced.
     """

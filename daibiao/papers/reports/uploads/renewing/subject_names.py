@@ -17,7 +17,7 @@ _NOUNS = {
 
 
 def find_subject_blanks(text: str, kind: SubjectKind) -> Iterator[tuple[int, int]]:
-    """Yield the spans of blanks for a subject's name: 述职人：⟦XXX⟧, ⟦第×代表小组⟧."""
+    """Yield the spans of blanks for the name of the paper's deputy, group or home: 述职人：XXX."""
     for blank in () if kind is SubjectKind.SESSION else find_name_blanks(text):
         before = text[: blank.start].rpartition("\n")[2]
         after = text[blank.end :].partition("\n")[0]

@@ -32,7 +32,7 @@ _HOME_STOCK_CODES = (
 
 
 class NameChecker:
-    """Checks the names of one text against the figures filled into it."""
+    """Checks whether the places and people that a text names got recounted numbers in it."""
 
     def __init__(self, names: Names, edits: Sequence[TextEdit]) -> None:
         self.names = names
@@ -100,9 +100,9 @@ class NameChecker:
         )
 
     def _is_confirmed(self, name: str, codes: Sequence[str], near: Sequence[str]) -> bool:
-        """Whether a figure was recounted for this name, or its clause counts existing homes.
+        """Whether a statistic was recounted for this name, or its clause counts existing homes.
 
-        `codes` are the figures of the sentence, `near` those of the clause.
+        `codes` are the statistics of the sentence, `near` those of the clause.
         """
         values = {named.value for named in self.names[name]} | {name}
         filters = [part.partition("=")[2] for code in codes for part in code.split("@")[1:]]

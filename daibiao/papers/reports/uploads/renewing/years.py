@@ -1,4 +1,4 @@
-"""Shift the years of a past report: its own year, the outlook's and the one compared with."""
+"""Shift the years in a past report: the one reported on, the next and the one compared with."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -46,7 +46,7 @@ class OtherYear:
 
 
 def year_edits(text: str, year: int) -> Iterator[TextEdit]:
-    """Move the years of a past report: 工作总结 of 2024 becomes that of 2025; days stay."""
+    """Yield edits that shift a past report's years so that it reports on `year`; days stay."""
     old = parse(text).reported_year()
     if old is None or old == year:
         return
@@ -65,7 +65,10 @@ def year_edits(text: str, year: int) -> Iterator[TextEdit]:
 
 
 def shift_date(text: str, span: tuple[int, int], year: int) -> str:
-    """Shift a date of the old report's year, or of the next, along with the report."""
+    """Return the date at `span` with its year shifted as the report's is, to report on `year`.
+
+    Only a date in the old report's year or the next is shifted.
+    """
     day, old = text[slice(*span)], parse(text).reported_year() or year
     named = YEAR.match(day)
     if named is None or year_of(day) not in {old, old + 1}:
@@ -119,7 +122,7 @@ def _is_year_before(text: str, match: re.Match[str], old: int) -> bool:
 
 
 def _is_column(text: str, match: re.Match[str], old: int) -> bool:
-    """Whether the year heads a column or a row beside the report's own, and moves along."""
+    """Whether the matched year heads a table column or row beside that of the report's year."""
     start = text.rfind("\n", 0, match.start()) + 1
     line = with_tabs(text)[start : (text.find("\n", match.end()) + 1 or len(text) + 1) - 1]
     is_a_row = "\t" in line and start == match.start() and f"\n{old}年\t" in with_tabs(text)
@@ -131,7 +134,8 @@ def _is_column(text: str, match: re.Match[str], old: int) -> bool:
 def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Iterator[TextEdit]:
     """Yield edits that fill the title's blank year, and blanks written like it, with `year`.
 
-    One that heads the plans gets the next year. Any other may be another year and stays open.
+    A blank that heads next year's plans gets the next year. Any other may be another year and stays
+    unfilled.
     """
     title = next((line for line in text.splitlines() if line.strip()), "")
     end = text.find(title) + len(title)

@@ -1,1 +1,1 @@
-"""Doubt the cells of a past report's tables, and mark those that could not be read."""
+"""Find the table cells of a past report whose numbers are doubtful or could not be read."""

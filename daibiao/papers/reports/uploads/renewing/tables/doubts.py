@@ -1,7 +1,7 @@
-"""Flag table cells whose binding by row and heading the rest of the table puts in doubt.
+"""Flag the table cells whose statistic, read from the headings, the rest of the table disputes.
 
-Two cells with one figure mean that a heading was not understood. A remark at the end of the row,
-a place in the caption, or a day beside it make the number that of a part.
+Two cells with one statistic mean that a heading was not understood. A remark at the end of the row,
+a village in the caption, or a date beside the cell make the number that of a part.
 """
 
 import re
@@ -44,7 +44,7 @@ class _CellBinding(NamedTuple):
 def doubts_in_tables(
     text: str, bindings: Sequence[NumberBinding], names: Names
 ) -> Mapping[int, str]:
-    """Map the offset of each doubtful number to a message."""
+    """Map the offset of each table number whose statistic is in doubt to a message."""
     text, by_start = with_tabs(text), {binding.slot.start: binding for binding in bindings}
     doubts: dict[int, str] = {}
     for rows in tables_in(text):
@@ -69,7 +69,7 @@ def _row_bindings(
 
 def _duplicate_doubts(bound: Sequence[_CellBinding]) -> Iterator[tuple[int, str]]:
     by_figure = defaultdict(list)
-    for number in (one for one in bound if one.figure not in UNLISTED):  # these match as a whole
+    for number in (cell for cell in bound if cell.figure not in UNLISTED):  # these match as a whole
         by_figure[number.figure, is_running_total(number.head)].append(number.binding.slot)
     for slots in by_figure.values():
         if len({slot.start if slot.is_placeholder else slot.text for slot in slots}) > 1:
@@ -119,7 +119,10 @@ def _row_restriction(cells: list[tuple[str, str]]) -> str:
 
 
 def _is_of_another_thing(number: _CellBinding, before: _CellBinding) -> bool:
-    """办结数 behind 建议数 is of suggestions, whatever else can be concluded in that village."""
+    """Whether a cell's heading has no noun, and was read for another register than its neighbour.
+
+    办结数 after 建议数 counts suggestions, whatever else can be concluded in that village.
+    """
     if nouns_in(number.head) or "@" not in number.figure or not nouns_in(before.head):
         return False
     registers = {

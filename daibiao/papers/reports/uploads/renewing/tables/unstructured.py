@@ -42,11 +42,11 @@ def find_unaligned_numbers(text: str, bindings: Sequence[NumberBinding]) -> dict
     text = with_tabs(text)
     in_order = sorted((binding.slot for binding in bindings), key=lambda slot: slot.start)
     doubts: dict[int, str] = {}
-    for one, other in pairwise(in_order):
-        between = text[one.end : other.start].replace(UNCHECKED, "")
+    for number, other in pairwise(in_order):
+        between = text[number.end : other.start].replace(UNCHECKED, "")
         is_cell = text[other.end :].removeprefix(UNCHECKED)[:1] in {"", "\n", " ", "\u3000"}
         if between.isspace() and "\t" not in between and is_cell:
-            doubts |= dict.fromkeys((one.start, other.start), NO_COLUMN)
+            doubts |= dict.fromkeys((number.start, other.start), NO_COLUMN)
     for rows in _SHORTER_ROWS.finditer(text):
         below = (slot for slot in in_order if rows.start(1) <= slot.start < rows.end())
         doubts |= {slot.start: NO_COLUMN for slot in below}
