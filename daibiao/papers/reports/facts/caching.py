@@ -1,4 +1,4 @@
-"""Cache what is built from a scope's facts for as long as those facts are in use."""
+"""A decorator that caches a function's result on the `ReportFacts` object passed to it."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -10,7 +10,7 @@ from daibiao.papers.reports.facts.store import ReportFacts
 def cached_on_facts[Built](build: Callable[[ReportFacts], Built]) -> Callable[[ReportFacts], Built]:
     """Make `build` run once for each `ReportFacts`, like a cached property declared elsewhere.
 
-    The result goes with its facts once a record changes, which a cache of its own would prevent.
+    The result is dropped with that object when a record changes, unlike in a separate cache.
     """
     name = f"{build.__module__}.{build.__qualname__}"
 

@@ -1,4 +1,4 @@
-"""The link from words in a paper to a record: `record.inspection.topic@id=12`."""
+"""Parse and format the code by which a paper cites a record: `record.inspection.topic@id=12`."""
 
 import re
 from dataclasses import dataclass

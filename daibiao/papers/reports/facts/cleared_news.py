@@ -1,8 +1,9 @@
 """Mask the names and omit the private sentences of a news item, before it leaves the office.
 
 The program proposes what to mask and omit. Only the roster, the town's places and the clerk's
-answers unmask a word: a post beside it only preselects the answer (`writing/sheet/doubts.py`).
-Nothing unmasks the residents whom the records name, or personal numbers.
+answers unmask a word: a job title beside the word only preselects the answer
+(`writing/sheet/doubts.py`). Nothing unmasks the residents whom the records name, or personal
+numbers.
 """
 
 from collections import defaultdict
@@ -55,7 +56,10 @@ _TOTAL = lazy_re(r"(?<![家\d])(?<!家[有共])\d+[余多]?[户人名位条件�
 
 @dataclass(frozen=True)
 class MaskingChoices:
-    """The clerk's choices: names `masked` or `shown`, sentences omitted (`struck`) or kept."""
+    """The clerk's choices for redacting one text.
+
+    Names are `masked` or `shown`; sentences are omitted (`struck`) or kept (`restored`).
+    """
 
     masked: Sequence[str] = ()
     shown: Sequence[str] = ()
@@ -83,7 +87,7 @@ class NewsPassage:
 
     @property
     def is_preselected(self) -> bool:
-        """Whether its "withhold" checkbox starts out checked on the review page."""
+        """Whether the "withhold" checkbox for this text starts checked on the review page."""
         return self.is_held and (self.is_answered or not self.may_stay)
 
     @property
@@ -112,13 +116,13 @@ class ClearedNews:
 
     @cached_property
     def recorded(self) -> list[str]:
-        """The names in the text that the records hold as residents' names."""
+        """The names in the text that the database knows as residents' names."""
         spans = self._residents.recorded(self.original)
         return [*dict.fromkeys(self.original[start:end] for start, end in spans)]
 
     @cached_property
     def names(self) -> list[NewsPassage]:
-        """The possible names that are not public or in `recorded`, plus words the clerk masked."""
+        """The possible names that are neither public nor known residents', plus masked words."""
         text, people, doubts = self.original, self._residents.people, self._guesses()
         chosen, plain = self.corrections.masked, without_spaces(text)
         for word in sorted(people.masked_words - self._public - {*chosen}):
@@ -148,7 +152,7 @@ class ClearedNews:
         # The official who was cleared elsewhere may share a name with 低保户 so-and-so.
         is_shown = name in chosen.shown or (name in people.shown_words and doubt == MAYBE_A_NAME)
         tagged = self._tagged.get(name, ())
-        is_sure = any(one.probability >= MIN_PROBABILITY for one in tagged)
+        is_sure = any(occurrence.probability >= MIN_PROBABILITY for occurrence in tagged)
         return NewsPassage(
             name,
             doubt,
@@ -167,9 +171,11 @@ class ClearedNews:
 
     def _may_stay(self, places: Sequence[TaggedName]) -> bool:
         text = self.original
-        if any(is_official(text, (one.start, one.end)) for one in places):
+        if any(is_official(text, (name.start, name.end)) for name in places):
             return True
-        is_word = [reads_as_a_word(text, (one.start, one.end), one.probability) for one in places]
+        is_word = [
+            reads_as_a_word(text, (name.start, name.end), name.probability) for name in places
+        ]
         return bool(is_word) and all(is_word)
 
     @property
@@ -178,14 +184,16 @@ class ClearedNews:
 
     @property
     def names_someone_in_need(self) -> bool:
-        """Whether the item tells of people in need, and may name one of them."""
+        """Whether the news item mentions people in need, and may name one of them."""
         return tells_of_need(self.original) and self.has_masked_names
 
     @cached_property
     def _people_in_need(self) -> set[str]:
         """The residents' names that occur in a sentence on people in need (低保户, 慰问)."""
         on_need = [
-            without_spaces(one) for _, one in _sentences(self.original) if tells_of_need(one)
+            without_spaces(sentence)
+            for _, sentence in _sentences(self.original)
+            if tells_of_need(sentence)
         ]
         if not on_need:
             return set()
@@ -239,15 +247,19 @@ class ClearedNews:
 
     @cached_property
     def held_back(self) -> list[tuple[str, str]]:
-        """The words that do not leave, each with its reason."""
+        """The names, numbers and sentences removed from the text, each with the reason."""
         return [
             *((name, "台账里登记的群众") for name in self.recorded),
             *((number.written, "电话或证件号码") for number in find_numbers(self.original)),
-            *((one.text, one.reason) for one in (*self.names, *self.sentences) if one.is_held),
+            *(
+                (passage.text, passage.reason)
+                for passage in (*self.names, *self.sentences)
+                if passage.is_held
+            ),
         ]
 
     def mask(self, text: str) -> str:
-        """Return any text without the item's masked words, the town's residents and numbers."""
+        """Return `text` with this item's withheld names, residents and personal numbers masked."""
         held = [name for name in self.names if name.is_held]
         for words in sorted((n.text for n in held if not n.doubt), key=len, reverse=True):
             # An answer on a part of a name must not leave its other characters: 韩德 of 韩德才.
@@ -261,21 +273,25 @@ class ClearedNews:
         return without_numbers(text)
 
     def clear_excerpt(self, excerpt: str) -> str:
-        """Return an excerpt of the item masked, and without the sentences the clerk removed."""
+        """Return an excerpt of the news item with names masked and removed sentences omitted."""
         for sentence in self.sentences:
             if sentence.is_held and self.is_struck(sentence.text):
                 excerpt = excerpt.replace(sentence.text.strip().rstrip("。"), OMISSION.rstrip("。"))
         return self.mask(excerpt)
 
     def corrected(self, masked: Collection[str], kept: Collection[int]) -> MaskingChoices:
-        """Return the corrections that mask just these words, and keep these sentences by index."""
+        """Return the choices that mask just these words and keep the sentences at these indexes."""
         sentences = [(at in kept, sentence) for at, sentence in enumerate(self.sentences)]
         struck = [sentence.text for is_kept, sentence in sentences if not is_kept]
         return MaskingChoices(
             masked=sorted(masked),
             shown=[name.text for name in self.names if name.text not in masked],
             struck=struck,
-            restored=[one.text for _, one in sentences if one.doubt and one.text not in struck],
+            restored=[
+                sentence.text
+                for _, sentence in sentences
+                if sentence.doubt and sentence.text not in struck
+            ],
         )
 
     def is_struck(self, sentence: str) -> bool:

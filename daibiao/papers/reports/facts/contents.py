@@ -1,4 +1,4 @@
-"""Load `contents.toml`: the sections of a fact sheet, and the words for its totals and answers."""
+"""Load `contents.toml`, which arranges and words the list of facts that a chat model gets."""
 
 import tomllib
 from functools import cache, cached_property
@@ -14,11 +14,11 @@ NUMBER = "#"
 
 
 class SheetSection(BaseModel):
-    """One section of the fact sheet that is sent to a chat model, as set in `contents.toml`.
+    """One section of the list of facts that is sent to a chat model, as set in `contents.toml`.
 
-    `totals` maps a figure code to its wording, and `records` a record kind to how many are included
-    by default. It also takes the activities whose 自定类别 is in `named`, and the news examples
-    filed under `stories`.
+    `totals` maps a statistic's code to its wording, and `records` a record kind to how many are
+    included by default. The section also takes the activities whose local category (自定类别) is in
+    `named`, and the news examples filed under `stories`.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -41,7 +41,7 @@ class SheetSection(BaseModel):
 
 
 class TotalParts(BaseModel):
-    """The codes of a total's parts: `main` ones, and `small` ones that are grouped as 其余."""
+    """The codes of a total's parts: `main` ones, and `small` ones grouped as "the rest" (其余)."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -50,7 +50,7 @@ class TotalParts(BaseModel):
 
 
 class SheetContents(BaseModel):
-    """The tables of `contents.toml`, whose comments explain them."""
+    """The parsed `contents.toml`: sections and wordings of the facts listed for a chat model."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -67,7 +67,7 @@ class SheetContents(BaseModel):
         return {code: words for section in self.sections for code, words in section.totals.items()}
 
     def told_with(self, code: str) -> set[str]:
-        """Return a total's code and those of all parts listed with it on a fact sheet."""
+        """Return a total's code and, recursively, the codes of the parts stated with the total."""
         parts = self.parts.get(code)
         return {code}.union(*map(self.told_with, (*parts.main, *parts.small) if parts else ()))
 

@@ -1,4 +1,4 @@
-"""Word a total as a fact: a figure, the number of records of a kind, or a total less its parts."""
+"""Word a total as one line: a statistic, a number of records, or a total less its parts."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -25,7 +25,10 @@ MIN_SPOKEN_BOUND = 31  # 30余人次 can be said; nobody says 至少1次
 
 
 def figure_fact(figure: Figure, facts: ReportFacts) -> Fact | None:
-    """Return the figure as confirmed, as counted or as a lower bound; None if it is unknown."""
+    """Return a line of text that states the statistic's value; None if the value is unknown.
+
+    The value is the clerk's confirmed total, the count, or a lower bound.
+    """
     if figure.kind is Kind.NAME and is_query(figure.code):
         return _earliest_day_fact(figure, facts)
     total = _figure_total(figure, facts)
@@ -55,7 +58,7 @@ def count_fact(citation: Citation, facts: ReportFacts) -> Fact | None:
 
 
 def remainder_fact(key: str, facts: ReportFacts) -> Fact | None:
-    """Return a whole less its parts; None unless all are known exactly."""
+    """Return a line that states a total less its parts; None unless all are known exactly."""
     codes, name = contents().remainders[key], _own_words(key, facts)
     totals = [_figure_total(require_figure(code), facts) for code in codes]
     exact = [total for total in totals if total and not total.is_lower_bound]
@@ -70,7 +73,7 @@ def remainder_fact(key: str, facts: ReportFacts) -> Fact | None:
 
 
 def can_be_read_aloud(fact: Fact, facts: ReportFacts) -> bool:
-    """Whether a total goes on the fact sheet: it has a wording, and is not 0 or a weak bound.
+    """Whether to list a total for a chat model: it has a wording and is not 0 or a weak minimum.
 
     A sum over only the events that news items report would be mistaken for the year's total.
     """
@@ -84,7 +87,7 @@ def can_be_read_aloud(fact: Fact, facts: ReportFacts) -> bool:
 
 
 def with_parts(totals: Sequence[Fact]) -> list[Fact]:
-    """Return the totals with the facts on their parts merged into their text.
+    """Return the totals with each subtotal's text merged into the text of its parent total.
 
     Given separate facts, a writer would mention only some parts, which would not add up.
     """
@@ -100,7 +103,7 @@ def with_parts(totals: Sequence[Fact]) -> list[Fact]:
 
 
 def _tell_parts(whole: Fact, by_key: Mapping[str, Fact]) -> Iterator[str]:
-    """Yield a sentence on the parts of the whole, and then those on their own parts."""
+    """Yield a sentence on the subtotals of `whole`, then sentences on their subtotals."""
     parts = contents().parts.get(whole.key)
     if parts is None or whole.total is None:
         return

@@ -1,4 +1,4 @@
-"""Give the value of any figure of a place and period, counting only those that are asked for."""
+"""Look up any statistic of a town or county for a period, counting it only on demand."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -13,11 +13,11 @@ from daibiao.papers.reports.values import FigureValue
 
 
 class CountedValues(Mapping[str, FigureValue]):
-    """A lazy mapping from figure code to its value for one place and period.
+    """A lazy mapping from a statistic's code to its value for one town or county and period.
 
-    It covers the catalogue, and the filtered figures among the `expected` codes. Those codes are
-    counted at once, and are in `counts`. Any other figure is counted when it is first looked up,
-    together with those of its register.
+    It covers all built-in statistics, and the filtered ones among the `expected` codes. Those codes
+    are counted at once, and are in `counts`. Any other statistic is counted when it is first looked
+    up, together with those of its register.
     """
 
     def __init__(self, facts: ReportFacts, expected: Iterable[str]) -> None:
@@ -32,7 +32,9 @@ class CountedValues(Mapping[str, FigureValue]):
     def __getitem__(self, code: str) -> FigureValue:
         if code not in self._values and code in self:
             register = f"{code.partition('.')[0]}."
-            self._count(one for one in self if one.startswith(register) and one not in self._values)
+            self._count(
+                other for other in self if other.startswith(register) and other not in self._values
+            )
         return self._values[code]
 
     def __contains__(self, code: object) -> bool:
@@ -45,7 +47,7 @@ class CountedValues(Mapping[str, FigureValue]):
         return len(self._codes)
 
     def is_confirmed(self, code: str) -> bool:
-        """Whether the clerk has stated the figure's total."""
+        """Whether the clerk has typed in a confirmed total for the statistic with this code."""
         return self.get(code) is not None and code in self._confirmed
 
     def _count(self, codes: Iterable[str]) -> None:
@@ -59,7 +61,7 @@ class CountedValues(Mapping[str, FigureValue]):
 
 @dataclass(frozen=True)
 class ConfirmedCodes:
-    """Contains the codes of the figures whose totals the clerk has stated."""
+    """Supports `code in …` for the statistics whose totals the clerk has confirmed."""
 
     values: CountedValues
 

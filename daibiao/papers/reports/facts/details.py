@@ -1,4 +1,4 @@
-"""Build the details that a paper may quote of a record: a column, and how to write its value."""
+"""Factories for `RecordDetail`: a column that a paper may quote, with its formatter."""
 
 import re
 from collections.abc import Callable
@@ -29,7 +29,7 @@ RESULT = "result"  # the name of the detail that `remarked_result` gives
 
 
 class DetailPrivacy(Enum):
-    """Whether a record's detail may go to a chat model unasked; `writing/sheet/` enforces it."""
+    """The privacy class of a record's field: whether a chat model may get it without consent."""
 
     VALUE = auto()  # a number, a day, a choice, or the name of a deputy or an official
     PUBLIC_TITLE = auto()  # names a public thing; it goes with possible names masked
@@ -39,7 +39,7 @@ class DetailPrivacy(Enum):
 
 @dataclass(frozen=True)
 class RecordDetail:
-    """Something that a paper may quote from a record, with the function that formats it.
+    """A field that a paper may quote from a record, with the function that formats it.
 
     `write` gets the record and returns the text, or "" if unknown. `path` is the lookup path of the
     column. `is_person` marks a deputy's or an official's name. With `part`, `write` gets the
@@ -59,12 +59,12 @@ class RecordDetail:
 
     @property
     def is_name(self) -> bool:
-        """Whether it is the name of a person, place, unit or project."""
+        """Whether the field holds the name of a person, location, unit or project."""
         return self.is_person or self.path.endswith(("name", "place"))
 
 
 def value_at(row: Any, path: str) -> Any:
-    """Follow a lookup path from a record; None where a link is empty."""
+    """Return the value at a Django lookup path (`a__b`) of a row; None if a relation is null."""
     for name in path.split("__"):
         row = None if row is None else getattr(row, name)
     return row
@@ -81,19 +81,19 @@ def title(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDeta
 
 
 def personal(detail: RecordDetail) -> RecordDetail:
-    """Return the detail classed as a title that may be about one person, like a suggestion's."""
+    """Return the detail classed as a title that may be about one person, so needs consent."""
     return replace(detail, privacy=DetailPrivacy.PERSONAL_TITLE)
 
 
 def text(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
-    """Return a detail with a column's text, cut by `phrase` and held back from a model."""
+    """Return a detail with a column's text, trimmed by `phrase` and withheld from chat models."""
     return RecordDetail(path, lambda row, _: phrase(str(value_at(row, path) or "")))
 
 
 def event_title(*, is_from_news: bool) -> RecordDetail:
     """Return a detail that quotes an event's title, if its `is_from_news` has this value.
 
-    An event from a ledger is titled by its subject, one from a news item by a headline.
+    An event from a ledger is titled by its topic, one from a news item by a headline.
     """
 
     def write(row: Any, _: ReportScope) -> str:
@@ -119,7 +119,7 @@ def story_answer() -> RecordDetail:
 
 
 def story_quotation() -> RecordDetail:
-    """Return a detail that quotes a record's problem, only if in the speaker's own words."""
+    """Return a detail that quotes a record's problem, only if it is the speaker's exact words."""
 
     def write(told: Story, _: ReportScope) -> str:
         return phrases.clauses(widen_stops(told["problem"])) if told.is_quotation else ""
@@ -128,12 +128,12 @@ def story_quotation() -> RecordDetail:
 
 
 def prose(path: str, phrase: Callable[[str], str] = phrases.short) -> RecordDetail:
-    """Return a detail with somebody's own wording, which a refresh must not overwrite."""
+    """Return a detail with a column's free text, which is not updated in an edited sentence."""
     return replace(text(path, phrase), is_prose=True)
 
 
 def remarked_result(path: str) -> RecordDetail:
-    """Return a detail with the result that a remark states; "" in a county's paper."""
+    """Return a detail with the result that the remark column states; "" in a county's paper."""
 
     def write(row: Any, scope: ReportScope) -> str:
         return widen_stops(result_of_work(value_at(row, path))) if scope.town else ""
@@ -142,7 +142,7 @@ def remarked_result(path: str) -> RecordDetail:
 
 
 def place_beside_title() -> RecordDetail:
-    """Return a detail with an event's place; "" if its title names the place."""
+    """Return a detail with an event's location; "" if the event's title already names it."""
 
     def write(row: Any, _: ReportScope) -> str:
         return "" if row.event.place in row.event.title else phrases.short(row.event.place)
@@ -160,7 +160,7 @@ def number(path: str) -> RecordDetail:
 
 
 def head_count(path: str) -> RecordDetail:
-    """Return a detail that gives the number of deputies at an event: 12, or 40余."""
+    """Return a detail with the number of deputies at an event, exact (12) or rounded (40余)."""
     return value(path, lambda row, _: str(row.event.head_count(getattr(row, path)) or ""))
 
 
@@ -198,9 +198,9 @@ def when(path: str, **words: str) -> RecordDetail:
 
 
 def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
-    """Return a detail with the text for the first figure in `words` that counts the record.
+    """Return a detail that words a record's status by which statistic counts the record.
 
-    This gives the record's state on the cut-off day.
+    `words` maps statistic codes to texts; the first match on the cut-off day wins.
     """
     for code in words:
         require_figure(code)
@@ -212,7 +212,7 @@ def counted_in(path: str, words: dict[str, str]) -> RecordDetail:
 
 
 def day_words(day: date | None, scope: ReportScope, *, month_only: bool = False) -> str:
-    """Return a day as far as it is known, with its year if ambiguous; "" after the cut-off day."""
+    """Format a date to its known precision, with the year if needed; "" after the cut-off day."""
     if day is None or day > scope.cut_off or is_year_only(day):
         return ""
     known = day_as_known(day, month_only=month_only) or day
@@ -247,7 +247,7 @@ def once_dated(path: str, detail: RecordDetail) -> RecordDetail:
 
 
 def project_name() -> RecordDetail:
-    """Return a detail with a voted project's name, or its replacement's once it is replaced."""
+    """Return a detail with the name of a livelihood project, or of the one that replaced it."""
 
     def write(row: Any, scope: ReportScope) -> str:
         is_replaced = row.replaced_on and row.replaced_on <= scope.speech_day
@@ -270,7 +270,7 @@ def year_of_term(path: str) -> RecordDetail:
 
 
 def later_month(path: str, earlier: str) -> RecordDetail:
-    """Return a detail that writes a date's month, or 当月 if `earlier` is in the same month."""
+    """Return a detail with a date's month, or "that month" (当月) if `earlier` is in it too."""
 
     def write(row: Any, scope: ReportScope) -> str:
         words = month(path).write(row, scope)
@@ -301,7 +301,7 @@ def event_day(*, with_year: bool = False) -> RecordDetail:
 
 
 def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False) -> RecordDetail:
-    """Return a detail that lists the first few related rows by name, with 等 if there are more."""
+    """Return a detail that lists the first few related rows, with "etc." (等) if there are more."""
 
     def write(row: Any, _: ReportScope) -> str:
         items = [*dict.fromkeys(map(phrase, value_at(row, path).all()))]
@@ -318,13 +318,13 @@ def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False)
 
 
 def activity_way(row: Any, _: ReportScope) -> str:
-    """Return an activity's category, worded to stand before 活动; "" for 其他."""
+    """Return an activity's category without the word "activity" (活动); "" for "other" (其他)."""
     label = "" if row.kind == ActivityKind.OTHER else row.get_kind_display()
     return phrases.short(row.local_kind or label).removesuffix("活动")
 
 
 def resolution_forms(session: Any, _: ReportScope) -> str:
-    """Return 决议, 决定 or 决议和决定, according to the titles of the session's resolutions."""
+    """Return what a session passed: resolutions (决议), decisions (决定) or both (决议和决定)."""
     titles = "".join(resolution.title for resolution in session.resolutions.all())
     return "和".join(form for form in ("决议", "决定") if form in titles)
 
@@ -340,7 +340,7 @@ def attendees(row: Any, _: ReportScope) -> str:
 
 
 def month_of_plan(due: str) -> str:
-    """Return the month of a plan item's 时间 (2026-03, or a range), if it is given as one."""
+    """Return the month (3月) in which a planned task is due (2026-03, or a range); else ""."""
     match = re.match(r"\d{4}-(\d\d)", due)
     return f"{int(match[1])}月" if match else ""
 

@@ -1,4 +1,4 @@
-"""List a town's templates and earlier reports, and identify one without storing its text."""
+"""List the texts of a town's templates and earlier reports, and hash one to refer to it."""
 
 from collections.abc import Iterator
 from hashlib import sha256
@@ -24,5 +24,5 @@ def earlier_texts(scope: ReportScope) -> Iterator[tuple[str, int | None]]:
 
 
 def digest_of(text: str) -> str:
-    """Return the hash by which a stored paper refers to one of these texts."""
+    """Return the SHA-256 hash by which a stored paper refers to a template or earlier report."""
     return sha256(text.encode()).hexdigest()

@@ -1,8 +1,8 @@
-"""Look up a fact by its key: one line of text on a total, a record, a news item or an answer.
+"""Look up a fact by its key: one line of text on a total, record, news item or clerk's answer.
 
-A key is the code of a figure, of a count of records, or of any detail of one record. All details
-of a record give the same fact, its line. A fact shows the records as they are now, without the
-names of residents.
+A key is the code of a statistic, of a count of records, or of any field of one record. All fields
+of a record give the same fact, the record's description. A fact shows the records as they are now,
+without the names of residents.
 """
 
 from collections.abc import Callable, Iterable
@@ -80,7 +80,7 @@ class RecordClauses:
 
 
 class FactBook:
-    """Looks up one paper's facts (totals, records, news items) by key, as cached text."""
+    """Looks up by key, and caches, the one-line facts on a paper's totals, records and news."""
 
     def __init__(self, facts: ReportFacts) -> None:
         self.facts = facts
@@ -97,12 +97,12 @@ class FactBook:
 
     @cached_property
     def setting(self) -> Fact:
-        """The fact that states the paper's place, period and session; any sentence may use it."""
+        """The fact that states the paper's town, period and session; any sentence may cite it."""
         return self._setting(_SESSION)
 
     @cached_property
     def setting_without_session(self) -> Fact:
-        """The fact that states the place, period and chair, for a paper not read at a session."""
+        """The fact that states the town, period and chair, for a paper not read at a session."""
         return self._setting(f"{{$place}}人大主席是{_SPEAKER}")
 
     def _setting(self, yearly_clause: str) -> Fact:
@@ -120,7 +120,7 @@ class FactBook:
         return self.words(_SPEAKER)
 
     def load(self, keys: Iterable[str]) -> None:
-        """Read the figures and records of these keys together."""
+        """Prefetch, in a few queries, the statistics and records that these keys refer to."""
         unread = [key for key in keys if key not in self._by_key]
         self.facts.count_figures(key for key in unread if figure_of(key))
         citations = [*filter(None, map(_citation, unread))]
@@ -141,7 +141,7 @@ class FactBook:
         return self._by_key[key]
 
     def why_missing(self, key: str) -> str:
-        """Return the message for a sentence that rests on a key which has no fact."""
+        """Return the error message for a sentence that cites a key for which no fact exists."""
         if key.startswith(UNKNOWN_NUMBER):
             return f"依据清单里没有第{key.removeprefix(UNKNOWN_NUMBER)}条"
         return "这句话依据的记录已作废、改过，或者不能再写"
@@ -157,7 +157,8 @@ class FactBook:
     def held_words(self, record: CitableRecord) -> str:
         """Return the record's text that was left out of its fact for privacy, unmasked.
 
-        For a matter whose fact quotes no problem or result, return the matter's original texts.
+        For an opinion or suggestion whose fact quotes no problem or result, return its original
+        texts.
         """
         facts = self.facts
         texts = [*self._private_clauses.get(record, ()), *facts.withheld.get(record, ())]
@@ -177,7 +178,7 @@ class FactBook:
         return "。".join(map(_one_line, dict.fromkeys(whole)))
 
     def lost_words(self) -> list[str]:
-        """Return the withheld text of each record that has no fact at all without it."""
+        """Return the text withheld for privacy from each record that has nothing else to quote."""
         records = dict.fromkeys([*self._private_clauses, *self.facts.withheld])
         return [
             self.held_words(record) for record in records if self.fact(self.key_of(record)) is None
@@ -267,7 +268,7 @@ class FactBook:
         return RecordClauses(before, story, after)
 
     def day_of(self, record: CitableRecord) -> str:
-        """Return the day of an event's record as a fact words it; "" for any other."""
+        """Return the formatted date of a record's event; "" if the record is not of an event."""
         event = getattr(record.row, "event", None)
         if event is None:
             return ""
@@ -348,7 +349,7 @@ class FactBook:
         return dict(items.values_list("pk", "name"))
 
     def news_of(self, note: RecordNote) -> ClearedNews:
-        """Return a note's news item with its names and private sentences found."""
+        """Return the cached redaction of a note's news item: its names and private sentences."""
         if note.pk not in self._news_items:
             self._news_items[note.pk] = ClearedNews.of(note, self.facts.residents)
         return self._news_items[note.pk]
@@ -360,15 +361,15 @@ class FactBook:
     def exposes(self, text: str) -> bool:
         """Whether a text may name a resident, give a personal number or reveal a hardship.
 
-        Such text stays out of a fact, which every reader of a check may see, and is offered for
-        sending only with a warning. Other text is not automatically safe to send: see
+        Such text stays out of a fact, which anybody who sees a paper's check may read, and is
+        offered for sending only with a warning. Other text is not automatically safe to send: see
         `writing/sheet/outgoing.py`.
         """
         return bool(self.facts.residents.find(text)) or may_expose_someone(text)
 
 
 def is_item_key(key: str) -> bool:
-    """Whether the key is of a news item, and not of its record alone."""
+    """Whether a fact's key refers to a record with its news item, not to the record alone."""
     return f".{NEWS}@" in key
 
 
@@ -378,7 +379,7 @@ def _citation(key: str) -> Citation | None:
 
 
 def _in_widest_kind(citation: Citation) -> Citation:
-    """Return a record's citation under the kind that has its line; a count's stays as it is."""
+    """Return the citation under the record kind that describes its row; a count's unchanged."""
     return citation if citation.key is None else replace(citation, kind=widest_kind(citation.kind))
 
 

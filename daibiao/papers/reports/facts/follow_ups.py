@@ -37,9 +37,9 @@ Write = Callable[[Sequence[History], ReportScope], str]
 
 
 def follow_up_details(slug: str) -> dict[str, RecordDetail]:
-    """Return, by name, the quotable details of the follow-up tasks of a register's records.
+    """Return, by name, what a paper may quote about the follow-up tasks of a register's records.
 
-    Those named `mended_…` all describe the same closed task, chosen as an example.
+    The details named `mended_…` all describe the same closed task, chosen as an example.
     """
 
     def detail(write: Write, privacy: DetailPrivacy = DetailPrivacy.VALUE) -> RecordDetail:

@@ -1,4 +1,4 @@
-"""Keep what a workbook says of an inspection as that record's story, whole and unconfirmed."""
+"""Store an imported inspection's problems and proposals in its note, as unconfirmed text."""
 
 from collections.abc import Callable, Mapping
 

@@ -1,7 +1,8 @@
-"""Collect the declarations in `wording/`, and look up what they say of a kind or a register.
+"""Collect the declarations in `wording/`, and look them up by record kind or register.
 
 A kind is a named set of records that papers may cite, such as `solved_suggestion`. A record that
-leaves its kind, as a suggestion does when it is reopened, no longer backs the words that cite it.
+leaves its kind, as a suggestion does when it is reopened, no longer supports the words that cite
+it.
 """
 
 from datetime import date
@@ -35,18 +36,18 @@ _DEFAULT_WORDING = RegisterWording("")
 
 
 def wording_of(register_slug: str) -> RegisterWording:
-    """Return a register's declaration; one with the defaults if it has none."""
+    """Return how papers word a register's records; the defaults if nothing is declared."""
     return _BY_SLUG.get(register_slug, _DEFAULT_WORDING)
 
 
 def widest_kind(name: str) -> str:
-    """Return the kind whose line describes this kind's records: `opinion` for `closed_opinion`."""
+    """Return the record kind that describes this kind's rows: `opinion` for `closed_opinion`."""
     wording = wording_of(KINDS[name].register_slug)
     return wording.worded_kinds[0] if wording.first_kind_holds_all else name
 
 
 def sources_of(row: Any, until: date) -> list[StorySource]:
-    """Return a row's own problem and result texts as of `until`; [] if it is confidential."""
+    """Return a row's original problem and result texts as of `until`; [] if it is confidential."""
     for wording in REGISTER_WORDINGS:
         if wording.story_sources and isinstance(row, BY_SLUG[wording.slug].model):
             return [source for source in wording.story_sources(row, until) if source.text.strip()]
@@ -54,9 +55,9 @@ def sources_of(row: Any, until: date) -> list[StorySource]:
 
 
 def questions_for(register_slug: str, story: Story | None = None) -> Questions:
-    """Map each part that the clerk may write on a record to its input's label and an example.
+    """Map each text the clerk may write on a record (problem, result…) to (label, example).
 
-    If `story` has a whole sentence, that gets an input too, so that it can be corrected.
+    If `story` has a ready-made sentence, that gets an input too, so that it can be corrected.
     """
     questions = wording_of(register_slug).story.questions
     if register_slug in MATTERS and story and story[WHOLE]:

@@ -1,4 +1,4 @@
-"""Store the material that the clerk collects for reports: stars, stories and stated facts."""
+"""Store the clerk's input for reports: notes on records, and typed totals and answers."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -28,13 +28,16 @@ class NamesResident(Refused):
 
 
 def main_record(slug: str, row: Any) -> tuple[str, int]:
-    """Return the register and key that reports cite; a training is also an activity."""
+    """Return the (register slug, id) by which reports cite a row.
+
+    An activity that is also in a more specific register, such as trainings, is cited there.
+    """
     own = find_register_row(row.event) if slug == "activities" else None
     return own or (slug, row.pk)
 
 
 def note_of(entry: RegisterRow) -> RecordNote:
-    """Return the record's stored note, or a new unsaved one that is not marked for the report."""
+    """Return the clerk's stored note on a record, or a new, unsaved and unstarred one."""
     register_slug, row = main_record(entry.slug, entry.row)
     stored = RecordNote.objects.filter(township=entry.township, book=register_slug, row=row).first()
     return stored or RecordNote(
@@ -76,7 +79,7 @@ def save_note(*, note: RecordNote, by: Author) -> None:
 
 @transaction.atomic
 def confirm_stories(*, chips: Iterable[Chip], facts: ReportFacts, by: Author) -> None:
-    """Mark the record texts that these linked values quote as confirmed, for later papers too.
+    """Save as confirmed the record texts that these live values quote, for later papers too.
 
     A value whose text no longer matches its record is skipped.
     """
@@ -103,9 +106,9 @@ def confirm_stories(*, chips: Iterable[Chip], facts: ReportFacts, by: Author) ->
 
 @transaction.atomic
 def state_facts(*, scope: ReportScope, values: Mapping[str, str], by: Author) -> list[str]:
-    """Store the clerk's typed facts by code, and return the codes that changed.
+    """Store the totals and answers that the clerk typed, and return the codes that changed.
 
-    An empty value deletes the stored fact. Raises NotAllowed, ValidationError.
+    An empty value deletes the stored one. Raises NotAllowed, ValidationError.
     """
     town = scope.place.pk
     by.must_write(town)

@@ -1,4 +1,4 @@
-"""Check the names in typed or kept sentences: are they on record, and is one a resident's."""
+"""Find unrecorded units and villages, and residents' names, in a draft's sentences."""
 
 import re
 from collections.abc import Iterator
@@ -55,7 +55,7 @@ def unrecorded_names(draft: Draft, facts: ReportFacts, end: int) -> Iterator[Fin
 
 
 def resident_names(draft: Draft, facts: ReportFacts) -> Iterator[Finding]:
-    """Yield a finding for each name that follows 村民 or the like."""
+    """Yield an error for each name in the draft that follows a word such as "villager" (村民)."""
     if not named_residents(draft.text):
         return
     for match in facts.residents.introduced(draft.text):

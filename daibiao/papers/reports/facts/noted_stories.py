@@ -1,7 +1,8 @@
-"""Build a record's story from the clerk's note and the record's short cells, and store changes.
+"""Build a record's problem, action and result from its note and columns, and store edits.
 
-`RecordNote.verdicts` ties each part to its source, so the part goes when the record is corrected,
-made confidential or erased. A confirmed cell is not copied: the note keeps its digest.
+`RecordNote.verdicts` ties each of these texts to its source, so the text is dropped when the record
+is corrected, made confidential or erased. A confirmed column is not copied: the note keeps its
+digest.
 """
 
 from collections.abc import Mapping
@@ -81,7 +82,7 @@ def set_parts(note: RecordNote, row: Any, texts: Mapping[str, str]) -> None:
 
 
 def confirm_part(note: RecordNote, part: str, proposed: str) -> None:
-    """Mark one part of the unsaved note as confirmed in the words that were proposed."""
+    """Confirm the proposed problem, action or result (`part`) in a note, without saving it."""
     verdicts = dict(note.verdicts)
     if verdicts.get(part) == UNSEEN:
         del verdicts[part]
@@ -92,12 +93,12 @@ def confirm_part(note: RecordNote, part: str, proposed: str) -> None:
 
 
 def is_read(note: RecordNote | None, detail: str, words: str) -> bool:
-    """Whether a person has reviewed exactly this text of a record's detail in some paper."""
+    """Whether a person has reviewed exactly this text of a record's field in some paper."""
     return note is not None and note.verdicts.get(_READ + detail) == _digest(words)
 
 
 def mark_read(note: RecordNote, detail: str, words: str) -> None:
-    """Record in the note, without saving it, that this text of a detail has been reviewed."""
+    """Record in the note, without saving it, that this text of a field has been reviewed."""
     note.verdicts = note.verdicts | {_READ + detail: _digest(words)}
 
 

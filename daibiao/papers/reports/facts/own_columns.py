@@ -1,4 +1,4 @@
-"""The columns of a deputy's, a group's or a home's own record, as a form asks for them."""
+"""The attributes of a deputy, group or deputies' home that a form may ask for, such as sex."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -37,9 +37,9 @@ Write = Callable[[Any, ReportScope], str]
 
 @dataclass(frozen=True)
 class OwnColumn:
-    """A registered attribute of a deputy, group or home that a form may ask for, such as 性别.
+    """A stored attribute of a deputy, group or deputies' home that a form may ask for.
 
-    `labels` are the names that forms use for it; `write` formats it from the subject's row.
+    `labels` are the names that forms use for it (性别); `write` formats it from the database row.
     """
 
     labels: tuple[str, ...]
@@ -53,7 +53,7 @@ class OwnColumn:
 
 
 def record_kind_of(kind: SubjectKind) -> str:
-    """Return the `RecordKind` name under which papers cite a subject's attributes: own_deputy."""
+    """Return the `RecordKind` name for a deputy's, group's or home's attributes: `own_deputy`."""
     return f"own_{kind}"
 
 
@@ -111,7 +111,7 @@ def _write_column(kind: SubjectKind, column: Column, row: Any, scope: ReportScop
 
 def _words(column: Column, value: Any) -> str:
     if isinstance(value, list):
-        return "、".join(_words(column, one) for one in value)
+        return "、".join(_words(column, item) for item in value)
     if isinstance(value, bool):
         return column.yes_no_label("yes" if value else "no")
     if isinstance(value, date):

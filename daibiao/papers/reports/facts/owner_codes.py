@@ -1,4 +1,4 @@
-"""Narrow a figure to whom a table's row counts: a deputy, a group, a home or a village."""
+"""Add or remove a statistic's filter for one deputy, group, deputies' home or village."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -26,9 +26,9 @@ _NAMES_A_ROW = frozenset({"village", "home", "person", "group"})
 
 
 def code_for(owner: Owner | None, code: str) -> str:
-    """Return the figure code limited to one deputy, group, home or village; "" if impossible.
+    """Return the statistic's code limited to a deputy, group, home or village; "" if impossible.
 
-    `owner` replaces any that the code already has.
+    `owner` replaces any such filter that the code already has.
     """
     whole = figure_of(base_of(code)) if figure_of(code) else None
     if whole is None or owner is None:
@@ -41,24 +41,28 @@ def code_for(owner: Owner | None, code: str) -> str:
             query, conditions={**query.conditions, **{key: [owner] for key in columns[:1]}}
         )
         return narrowed.code if columns and figure_of(narrowed.code) else ""
-    villages = [one for one in filter_columns(whole) if name_kind_of(whole, one) == "village"]
-    filters = {one.column.field: one.value for one in filters_of(code)}
+    villages = [
+        column for column in filter_columns(whole) if name_kind_of(whole, column) == "village"
+    ]
+    filters = {only.column.field: only.value for only in filters_of(code)}
     return filtered_code(code, filters | {villages[0].field: owner}) if villages else ""
 
 
 def without_owner(code: str) -> str:
-    """Return a figure code without its filter for a deputy, group, home or village."""
+    """Return a statistic's code without its filter for a deputy, group, home or village."""
     code = without_subject(code)
     if query := _query_of(code):
-        kept = {key: one for key, one in query.conditions.items() if key not in _VILLAGE_COLUMNS}
+        kept = {
+            key: values for key, values in query.conditions.items() if key not in _VILLAGE_COLUMNS
+        }
         return replace(query, conditions=kept).code
     whole = figure_of(base_of(code))
     if whole is None or base_of(code) == code:
         return code
     others = (
-        one for one in filters_of(code) if name_kind_of(whole, one.column) not in _NAMES_A_ROW
+        only for only in filters_of(code) if name_kind_of(whole, only.column) not in _NAMES_A_ROW
     )
-    return filtered_code(code, {one.column.field: one.value for one in others})
+    return filtered_code(code, {only.column.field: only.value for only in others})
 
 
 def _query_of(code: str) -> Query | None:
@@ -66,12 +70,12 @@ def _query_of(code: str) -> Query | None:
 
 
 def sample_owner(kind: SubjectKind | None) -> Owner:
-    """Return a dummy subject of that kind (None: a village), to test a figure's filters."""
+    """Return a dummy deputy, group or home (None: a village), to test a statistic's filters."""
     return Subject(kind, 0) if kind else "村"
 
 
 def figures_countable_for(owner: Owner, first: Iterable[str] = ()) -> list[Figure]:
-    """Return the figures that can be counted for this subject or village, `first` leading."""
+    """Return the statistics that can be limited to `owner`, starting with the codes in `first`."""
     offered = (without_owner(code) for code in first if figure_of(code))
     kind = sample_owner(owner.kind if isinstance(owner, Subject) else None)
     codes = [*(code for code in offered if code_for(owner, code)), *_countable_for(kind)]

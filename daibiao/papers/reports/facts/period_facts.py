@@ -1,4 +1,4 @@
-"""List every total and record of a period as a fact, for the check of a text to search."""
+"""List a period's totals and records as one-line facts, to check a paper's text against."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -29,7 +29,7 @@ from daibiao.text.prose.segmentation import SENTENCE
 
 
 class PeriodFacts:
-    """Lazily iterates over all facts of a period: setting, typed facts, totals and records."""
+    """Lazily iterates over all one-line facts of a period: context, answers, totals, records."""
 
     def __init__(self, book: FactBook) -> None:
         self._book = book
@@ -49,7 +49,7 @@ class PeriodFacts:
             yield from book.facts_of(book.key_of(item, NEWS) for item in unrecorded_items(facts))
 
     def completed(self, fact: Fact) -> Fact | None:
-        """Return a total or the setting with its other names filled in; None for other facts."""
+        """Return a total's or the paper's context fact with its synonyms added; else None."""
         if fact.key == SETTING:
             return self._setting if fact == self._setting else fact
         if fact.total is None:
@@ -58,7 +58,7 @@ class PeriodFacts:
         return (is_listed and self._total(fact)) or fact
 
     def samples(self) -> Iterator[Fact]:
-        """Yield a few records of each kind, without reading the others."""
+        """Yield the fact of one record of each kind, without loading the other records."""
         for kind in WORDED_KINDS:
             records = self._book.facts.first_records(kind, 1)
             self._book.facts.remember(records)
@@ -70,7 +70,7 @@ class PeriodFacts:
 
     @cached_property
     def _usual_totals(self) -> list[str]:
-        """The codes of the totals that a paper of this scope states even if they are 0."""
+        """The codes of the totals that this type of paper states even if they are 0."""
         slug, subject = self._book.facts.scope.register_slug, self._book.facts.scope.subject
         scope = {"": "town", DEPUTY: "deputy"}.get(slug, "" if subject else "event")
         return [
@@ -82,7 +82,7 @@ class PeriodFacts:
 
     @cached_property
     def _total_keys(self) -> list[str]:
-        """The codes of all totals to list; a paper on one subject gets none of the town's."""
+        """The codes of all totals to list; none is town-wide for a deputy, group or event."""
         scope, codes = self._book.facts.scope, [*contents().other_names, *BY_CODE]
         if subject := scope.subject:
             codes = [*filter(None, (of_subject(code, subject) for code in codes))]
@@ -93,7 +93,7 @@ class PeriodFacts:
         return frozenset(self._total_keys)
 
     def _total(self, fact: Fact) -> Fact | None:
-        """Return a total with its other names; None if it is 0 and not a usual total."""
+        """Return a total's fact with its synonyms added; None if it is 0 and not always stated."""
         if not (fact.total and (fact.total.value or fact.key in self._usual_totals)):
             return None
         code = without_subject(fact.key)
@@ -108,7 +108,7 @@ class PeriodFacts:
 def unrecorded_items(facts: ReportFacts) -> list[CitableRecord]:
     """Return the news items that matter to a paper although they are not among its records.
 
-    Those are the items that name its deputy, or those that still lack a category or a date.
+    Those are the items that name the paper's deputy, or that still lack a category or a date.
     """
     notes = facts.items_on_deputy
     if not facts.scope.register_slug:
@@ -144,7 +144,7 @@ def _with_columns(record: CitableRecord, columns: list[Column], book: FactBook) 
 
 
 def recorded_values(record: CitableRecord, book: FactBook) -> list[str]:
-    """Return the record's numbers and days, each with its heading; they hold no typed words."""
+    """Return a record's numbers and dates as texts with their column headings; no free text."""
     register = BY_SLUG.get(KINDS[record.kind].register_slug)
     if register is None or not isinstance(record.row, register.model):
         return []
@@ -153,7 +153,7 @@ def recorded_values(record: CitableRecord, book: FactBook) -> list[str]:
 
 
 def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
-    """Return a number or a day with its heading and unit, as the register declares them."""
+    """Return a record's number or date with the column's heading and unit; "" if it has none."""
     if column.kind not in {Kind.NUMBER, Kind.MONEY, Kind.DATE} or "__" in column.field:
         return ""
     value = value_at(record.row, column.field)
@@ -169,7 +169,7 @@ def _column_words(record: CitableRecord, column: Column, book: FactBook) -> str:
 
 
 def _closing_words(record: CitableRecord, book: FactBook) -> Iterator[str]:
-    """Yield the problem, result and closing day of a record whose line declares such a day."""
+    """Yield a record's problem, result and closing date, if its kind declares such a date."""
     kind = KINDS[record.kind]
     closing = kind.line.closing if kind.line else None
     if closing is None:

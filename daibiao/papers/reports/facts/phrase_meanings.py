@@ -1,6 +1,6 @@
-"""Store what signed papers have taught about a phrase. It settles that phrase in later papers.
+"""Store which statistic a phrase meant in a signed paper, so later papers read it the same.
 
-The townships of a county share what they have learnt.
+The townships of a county share these meanings.
 """
 
 from django.db.models import Q
@@ -20,7 +20,7 @@ from daibiao.text.prose.document import parse
 
 
 def remembered_figures(township: Township) -> RememberedFigures:
-    """Map each phrase to the figure codes chosen for it and who chose them; the town's first.
+    """Map each phrase to the statistic codes chosen for it and who chose them; this town first.
 
     Choices of the county's other towns follow, the newest first.
     """
@@ -40,7 +40,10 @@ def remembered_figures(township: Township) -> RememberedFigures:
 
 
 def remember_figure(*, township: Township, phrase: str, code: str, by: Author) -> None:
-    """Store which figure a phrase meant in a signed paper, replacing any. Raises NotAllowed."""
+    """Store which statistic a phrase meant in a signed paper. Raises NotAllowed.
+
+    This replaces the township's earlier choice for the phrase.
+    """
     existing = Meaning.objects.filter(township=township, phrase=phrase).first()
     if existing and existing.is_signed and existing.code == code:
         return
@@ -50,13 +53,13 @@ def remember_figure(*, township: Township, phrase: str, code: str, by: Author) -
 
 
 def forget_phrase(*, township: Township, phrase: str, by: Author) -> None:
-    """Delete the figure that a township has stored for a phrase, if any. Raises NotAllowed."""
+    """Delete the statistic that a township has stored for a phrase, if any. Raises NotAllowed."""
     rows = Meaning.objects.filter(township=township, phrase=phrase)
     delete(rows=rows, township=township.pk, by=by)
 
 
 def guessed_chips(draft: Draft, township: Township | None) -> set[int]:
-    """Return the offsets of a draft's linked numbers whose figure no person has chosen."""
+    """Return the offsets of a draft's live numbers whose statistic no person has chosen."""
     chosen, slots = remembered_figures(township) if township else {}, parse(draft.text).slots
     phrases = dict(zip((slot.start for slot in slots), phrases_of(draft.text, slots), strict=True))
     return {

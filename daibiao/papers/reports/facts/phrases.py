@@ -46,7 +46,7 @@ _NOTHING = frozenset(
 
 
 def clean(text: str) -> str:
-    """Return a cell without its closing punctuation; empty for one that says "none"."""
+    """Return a text without leading and trailing punctuation; "" if it only says "none" (无)."""
     bare = text.strip().lstrip("。；;，,、").rstrip("。；;，,、./—-")
     return "" if bare in _NOTHING else bare
 
@@ -64,7 +64,7 @@ def _trim(text: str, before: str, after: str, unless: str = "(?!)") -> str:
 
 
 def inspection_topic(title: str) -> str:
-    """组织代表视察农村饮水工程 → 农村饮水工程."""
+    """Return what an inspection looked at, or "": 组织代表视察农村饮水工程 → 农村饮水工程."""
     topic = _trim(
         title,
         f"{_ACTOR}(?:开展|查看|察看|了解|{_ACT}|关于|围绕|对(?![口外])|就(?![业医学]))+",
@@ -75,7 +75,7 @@ def inspection_topic(title: str) -> str:
 
 
 def report_topic(title: str) -> str:
-    """关于安全生产工作情况的报告 → 安全生产."""
+    """Return the topic in a work report's title, or "": 关于安全生产工作情况的报告 → 安全生产."""
     return _trim(
         title.strip("《》") if title.endswith("报告》") else title,
         "(?:听取)?(?:[和并]?审议)?(?:.{0,12}关于)?",
@@ -84,13 +84,13 @@ def report_topic(title: str) -> str:
 
 
 def request(title: str) -> str:
-    """关于清淤南沟灌渠的建议 → 清淤南沟灌渠."""
+    """Return what a suggestion's title asks for, or "": 关于清淤南沟灌渠的建议 → 清淤南沟灌渠."""
     bare = title[1:-1] if re.fullmatch("《[^《》]*》", title) else title
     return _trim(bare, "(?:关于)?(?:建议|请求|要求|希望)?", "的?(?:意见|建议|议案)+")
 
 
 def cited_title(title: str) -> str:
-    """Return a title whole in 《》; nothing if it is a text rather than a title."""
+    """Return a title in title brackets (《》); "" if it is too long or has a full stop."""
     bare = clean(title)
     if re.fullmatch("《[^《》]*》", bare):
         return bare
@@ -98,12 +98,12 @@ def cited_title(title: str) -> str:
 
 
 def resolution_topic(title: str) -> str:
-    """关于批准财政决算的决议 → 财政决算."""
+    """Return the topic in a resolution's title, or "": 关于批准财政决算的决议 → 财政决算."""
     return _trim(title.strip("《》"), "(?:.*关于)?(?:批准|通过|票决)?", "的?(?:决议|决定)")
 
 
 def course(title: str) -> str:
-    """惠农补贴政策解读 → 惠农补贴政策."""
+    """Return the topic in a training's title, or "": 惠农补贴政策解读 → 惠农补贴政策."""
     return _trim(
         title,
         "在.{2,12}(?:学习?|教|讲解?)|(?:举办|开展|组织(?!法))?(?:(?:集中|专题|传达)?学习(?:贯彻)?(?!培训))?",
@@ -113,7 +113,7 @@ def course(title: str) -> str:
 
 
 def agenda_topic(title: str) -> str:
-    """研究代表培训计划 → 代表培训计划."""
+    """Return an agenda item without its verb, or "": 研究代表培训计划 → 代表培训计划."""
     return _trim(
         title,
         f"(?:专题)?(?:{_AGENDA_VERB}(?:[和并与及、]?{_AGENDA_VERB})*)?(?:关于)?",
@@ -123,7 +123,7 @@ def agenda_topic(title: str) -> str:
 
 
 def activity(title: str) -> str:
-    """开展义务植树活动（二） → 义务植树."""
+    """Return the topic in an activity's title, or "": 开展义务植树活动（二） → 义务植树."""
     return _trim(
         title,
         "(?:组织(?:代表)?)?(?:开展|举办|召开)?",
@@ -133,39 +133,48 @@ def activity(title: str) -> str:
 
 
 def deed(title: str) -> str:
-    """Return a title that is a verb with its object, to follow 组织代表: 评议镇卫生院工作."""
+    """Return a title if it is a verb with its object (评议镇卫生院工作), else "".
+
+    The result can follow "organised deputies to" (组织代表).
+    """
     bare = _trim(title, "(?:组织)?(?:人大)?(?:代表)?", "", unless="(?:活动|[会日])$")
     return bare if _DEED.match(bare) else ""
 
 
 def session_name(title: str) -> str:
-    """青山镇第十八届人民代表大会第七次会议 → 第十八届人民代表大会第七次会议."""
+    """Return a session's title from the term's number on; "" if it names no term.
+
+    青山镇第十八届人民代表大会第七次会议 → 第十八届人民代表大会第七次会议.
+    """
     match = re.search(f"第?{_NUMERAL}届.*(?:会议|会)", title)
     return match[0] if match else ""
 
 
 def session_ordinal(title: str) -> str:
-    """第五次 of a title that names no term."""
+    """Return the ordinal of the session that a title names, such as 第五次 (fifth), or ""."""
     match = re.search(f"第{_NUMERAL}次", title)
     return match[0] if match else ""
 
 
 def session_numbers(title: str) -> tuple[int, int]:
-    """Return the term and the session that a title names; 0 for one that it does not."""
+    """Return the numbers of the term and the session in a title; 0 for one that is missing."""
     matches = (re.search(f"({_NUMERAL}){word}", title) for word in "届次")
     term, number = (int(to_number(match[1]) or 0) if match else 0 for match in matches)
     return term, number
 
 
 def full_session_name(term: int, number: int) -> str:
-    """Return 第十八届人民代表大会第七次会议 for 18 and 7; "" if either number is 0."""
+    """Return a session's official name from its term and number; "" if either is 0.
+
+    18 and 7 give 第十八届人民代表大会第七次会议.
+    """
     return (
         f"第{in_chinese(term)}届人民代表大会第{in_chinese(number)}次会议" if term and number else ""
     )
 
 
 def trainer(text: str) -> str:
-    """县人大派人来讲 → 县人大派人."""
+    """Return who taught a training, without the verb, or "": 县人大派人来讲 → 县人大派人."""
     return _trim(text, "[由请]?", "来?(?:主讲|讲课?|授课)")
 
 
@@ -193,7 +202,7 @@ def _items(text: str) -> list[str]:
 
 
 def enumeration(text: str) -> str:
-    """Join a text's lines as 一是…；二是…, to follow 主要是 or 建议; one line gets no number."""
+    """Join a text's lines as a numbered list (一是…；二是…); a single line gets no number."""
     items = _items(text)
     if len(items) == 1:
         return items[0]
@@ -201,7 +210,7 @@ def enumeration(text: str) -> str:
 
 
 def proposals(text: str) -> str:
-    """Join a text's lines as 一是…；二是… to follow 建议; a single line loses its own 建议."""
+    """Join a text's lines as a numbered list, dropping a leading "suggest" (建议)."""
     return enumeration(text).removeprefix("建议")
 
 
@@ -211,12 +220,12 @@ def clauses(text: str) -> str:
 
 
 def self_opening(text: str) -> str:
-    """Return a result text if it opens with 经, 目前 etc. and so needs no 经办理; else ""."""
+    """Return a result text if it has its own lead-in, such as "at present" (目前); else ""."""
     return clauses(text) if text.startswith(("经", "目前", "现在", "现已", "截至")) else ""
 
 
 def attributed(text: str) -> str:
-    """Return the text if it says who spoke, and so needs no 代表们建议 before it; else ""."""
+    """Return the text if it says who spoke (代表们建议…), and so needs no lead-in; else ""."""
     return sentences(text) if _ATTRIBUTED.search(text) else ""
 
 
@@ -227,13 +236,13 @@ def first_statement(text: str) -> str:
 
 
 def first_problem(text: str) -> str:
-    """Return the first problem, to follow 代表们发现, unless it says who found it."""
+    """Return the first sentence of a list of problems; "" if it is long or says who found it."""
     first = first_statement(text)
     return "" if _ATTRIBUTED.search(first) else first
 
 
 def first_proposal(text: str) -> str:
-    """Return the first proposal, to follow 建议."""
+    """Return the first of a list of proposals, without a leading "suggest" (建议), or ""."""
     return first_problem(text).removeprefix("建议")
 
 
@@ -248,12 +257,12 @@ def names_only(text: str) -> str:
 
 
 def event_name(title: str) -> str:
-    """举办履职培训班 → 履职培训班, for a sentence that brings its own verb."""
+    """Return an event's title without its leading verb: 举办履职培训班 → 履职培训班."""
     return re.sub("^(?:组织)?(?:举办|开展|召开)了?", "", clean(title))
 
 
 def with_verb(task: str) -> str:
-    """果树管理培训 → 开展果树管理培训; a task that may have a verb stays as it is."""
+    """Return a task with a leading verb added if it has none: 果树管理培训 → 开展果树管理培训."""
     if re.match("(?:全体)?代表(?:[向到赴]|进[站家村]|参加)", task):  # 代表向选民述职
         return f"组织{task}"
     is_name = re.search("..(?:培训班?|讲座|活动|调研|视察|检查)$", task)
@@ -264,13 +273,13 @@ def with_verb(task: str) -> str:
 
 
 def whole_name(title: str) -> str:
-    """Return a title that can follow 开展 as it stands; nothing for any other."""
+    """Return an event's name if it can follow the verb "carry out" (开展) as it is; else ""."""
     name = event_name(title)
     return name if is_event_name(name) else ""
 
 
 def quoted(title: str) -> str:
-    """Return the title in quotation marks, with its own ones made single."""
+    """Return an event's name in double quotation marks, with inner quotes made single."""
     name = event_name(title)
     if re.fullmatch("“[^“”]*”", name):
         return name
@@ -283,18 +292,18 @@ def own_title(title: str) -> str:
 
 
 def theme(title: str) -> str:
-    """Return a title to follow 主题是; nothing for a headline on who did it."""
+    """Return an event's title in quotes, as its theme; "" if it is a headline on who did it."""
     return "" if re.search("人大|代表|主席团|工委", title) else own_title(title)
 
 
 def aim(text: str) -> str:
-    """Return a purpose that is written as 为了解…, to follow 是; nothing for any other."""
+    """Return a purpose if it is a phrase that begins with "in order to" (为…); else ""."""
     words = sentences(text)
     return words if words.startswith("为") and not _WHOLE_PURPOSE.search(words) else ""
 
 
 def goal(text: str) -> str:
-    """Return a purpose that is a bare phrase, to follow 目的是; nothing for a whole sentence."""
+    """Return a purpose if it is a bare phrase that can follow "the aim is" (目的是); else ""."""
     words = sentences(text)
     return "" if _WHOLE_PURPOSE.search(words) else words
 

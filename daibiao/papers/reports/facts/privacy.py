@@ -29,7 +29,8 @@ class ResidentNames(ResidentFinder):
     def finds_the_same(self, other: ResidentNames, texts: Iterable[str]) -> bool:
         """Whether this finder and `other` would find the same names in these texts.
 
-        Both must know the same public names, and no name in which they differ may occur in them.
+        Both must know the same public names, and no name in which they differ may occur in the
+        texts.
         """
         mine, theirs = self.people, other.people
         if _public_names(mine) != _public_names(theirs):

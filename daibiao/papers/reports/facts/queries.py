@@ -1,4 +1,4 @@
-"""Query the records that papers mention but no figure counts, such as the chair and notes."""
+"""Query the records that papers mention but no statistic counts, such as the chair and notes."""
 
 from datetime import timedelta
 from typing import Any
@@ -72,7 +72,7 @@ def after_cut_off(column: str, scope: ReportScope) -> Q:
 
 
 def still_open(code: str, ended: str, scope: ReportScope) -> Rows:
-    """Return a figure's rows, except those that `ended` between the cut-off and the speech."""
+    """Return a statistic's rows, except those that `ended` between the cut-off and the speech."""
     return counted(code, scope).exclude(after_cut_off(ended, scope))
 
 
@@ -123,13 +123,13 @@ def missed_plan_items(scope: ReportScope) -> Rows:
 
 
 def _may_have_been_held(item: PlanItem) -> bool:
-    """Whether a record near a plan item's due date suggests it was done but not marked as done."""
+    """Whether a record near a planned task's due date suggests that the task was in fact done."""
     slug = match_register(item.content)
     return bool(slug and candidate_rows(item, [BY_SLUG[slug]]))
 
 
 def coming_plan_items(scope: ReportScope) -> Rows:
-    """Next year's plan; for a paper on part of a year, the rest of this year's."""
+    """Return next year's planned tasks; for a paper on part of a year, this year's remaining."""
     items = (
         PlanItem.objects.counted()
         .filter(township__in=scope.towns, group=None, home=None)
@@ -148,7 +148,7 @@ def coming_plan_items(scope: ReportScope) -> Rows:
 
 
 def unreached_villages(scope: ReportScope) -> Rows:
-    """Return the villages that no deputy activity or visit reached, as on the dossiers' page.
+    """Return the villages that no deputy's activity or visit reached in the period.
 
     Return none unless visits are recorded, each with its village.
     """
@@ -175,7 +175,7 @@ def villages_without_home(scope: ReportScope) -> Rows:
 
 
 def on_inspected_field(code: str, day: str, scope: ReportScope) -> Rows:
-    """Return a figure's rows in the same policy area as the paper's inspection, up to its date."""
+    """Return a statistic's rows in the policy area of the paper's inspection, up to its date."""
     inspections = confirmed("inspections", scope).filter(pk=scope.row or 0)
     found = inspections.values_list("event__title", "event__held_on").first()
     rows = counted(code, scope)
@@ -193,7 +193,7 @@ def on_inspected_field(code: str, day: str, scope: ReportScope) -> Rows:
 
 
 def heard_at_reception(scope: ReportScope) -> Rows:
-    """The opinions taken in the home, and on the day, of the paper's reception day.
+    """Return the opinions received at the deputies' home on the paper's reception day.
 
     One that came by another channel, such as a scanned code, was not heard there.
     """
@@ -210,7 +210,7 @@ def _first(rows: Rows) -> Rows:
 
 
 def coming_session(scope: ReportScope) -> Rows:
-    """The session that hears the report: the first one from the cut-off day on."""
+    """Return the session that hears the report: the first one from the cut-off day on."""
     return _first(scope.coming_sessions)
 
 
@@ -248,7 +248,7 @@ def opens_term(title: str) -> str:
 
 
 def late_first_event(scope: ReportScope) -> Rows:
-    """The first recorded event, where the records begin in a later year than the period."""
+    """Return the first recorded event, if the records begin years after the period does."""
     events = Event.objects.counted().filter(
         township__in=scope.towns, held_on__range=(scope.period.first, scope.cut_off)
     )
@@ -283,14 +283,14 @@ def elected_chair(scope: ReportScope) -> Rows:
 
 
 def listed_chair(scope: ReportScope) -> Rows:
-    """The one deputy whom the roster calls chairperson; nobody if it calls several so."""
+    """Return the one deputy whom the roster calls chairperson; no row if there are several."""
     chairs = counted("deputies.township", scope).filter(person__post__regex=CHAIR)
     chairs = chairs.exclude(person__post__contains="原人大").exclude(person__post__startswith="原")
     return chairs if chairs.count() == 1 else chairs.none()
 
 
 def notes(scope: ReportScope) -> Rows:
-    """The clerk's notes on records that count in the period."""
+    """Return the clerk's notes on the period's records and on its unsorted news items."""
     town_notes = RecordNote.objects.filter(township__in=scope.towns)
     valid = Q(pk__in=[])
     for slug in set(town_notes.values_list("book", flat=True)) & BY_SLUG.keys():
@@ -305,13 +305,13 @@ def notes(scope: ReportScope) -> Rows:
 
 
 def news_stories(scope: ReportScope) -> Rows:
-    """Return the bulletins that report no event and were filed as examples under a subject."""
+    """Return the bulletins that report no event and were filed as examples under a topic."""
     stories = RecordNote.objects.filter(township__in=scope.towns, book="bulletins").exclude(part="")
     return confirmed("bulletins", scope).filter(pk__in=stories.values("row"))
 
 
 def statements(scope: ReportScope) -> Rows:
-    """Return the facts that the clerk typed in for the scope's period or deputy.
+    """Return the totals and answers that the clerk typed in for the paper's period or deputy.
 
     Replies to the yearly questions also apply to a part of the year or a term of office.
     """

@@ -1,4 +1,4 @@
-"""Share the loaded records among an editor's requests, until a record is written."""
+"""Cache a paper's loaded records across HTTP requests, until a record changes."""
 
 from collections.abc import Hashable
 from dataclasses import dataclass, field
@@ -19,7 +19,7 @@ _PAPERS = frozenset({Report._meta.label, FactSheet._meta.label, Meaning._meta.la
 
 @dataclass
 class _Recent:
-    """The last facts of a scope, with the version of the records that they are of."""
+    """A cache entry: the latest `ReportFacts`, with the version of the records it was read at."""
 
     last: tuple[Hashable, ReportFacts] | None = None
     kept: dict[str, Any] = field(default_factory=dict)

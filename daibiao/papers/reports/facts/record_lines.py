@@ -1,4 +1,4 @@
-"""Turn a kind's declared line into the sentence patterns for one of its records."""
+"""Build the sentence patterns that describe one record, from its kind's `RecordLine`."""
 
 from dataclasses import dataclass
 
@@ -25,7 +25,7 @@ class LinePatterns:
 
 
 def line_patterns(record: CitableRecord, facts: ReportFacts) -> LinePatterns:
-    """Return the patterns that describe a record; a kind without a line lists all its details."""
+    """Return the patterns that describe a record; by default they list all its quotable fields."""
     kind, scope = KINDS[record.kind], facts.scope
     result = (f"结果：{{{RESULT}}}",) if RESULT in kind.details else ()
     if record.kind == NOTE:
@@ -63,7 +63,7 @@ def _day(record: CitableRecord, scope: ReportScope) -> str:
 
 
 def _reply(record: CitableRecord, facts: ReportFacts) -> str:
-    """Return the unit's reply, if the paper may quote unconfirmed text and it exposes nobody."""
+    """Return the handling unit's reply if the paper may quote it and it exposes nobody, or ""."""
     if facts.scope.town is None or facts.only_confirmed:
         return ""
     reply = facts.offered_story(record)["result"]

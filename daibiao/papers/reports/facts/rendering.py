@@ -1,4 +1,4 @@
-"""Fill a sentence pattern from the records; each name, date and number stays linked to them."""
+"""Fill a sentence pattern with names, dates and numbers that stay tied to their records."""
 
 import operator
 import re
@@ -48,7 +48,7 @@ MIN_TELLING_GROWTH = 10  # per cent
 
 @dataclass
 class PatternRenderer:
-    """Fills sentence patterns with linked values from the records.
+    """Fills sentence patterns with live values (chips) from the records.
 
     Bare placeholders refer to the record `case`; `cited` are the records already mentioned. With
     `field`, lists hold only the records of that policy area. `highlights` are the names of the
@@ -67,7 +67,7 @@ class PatternRenderer:
     _takes_etc: bool = False  # whether the latest list ends in 等
 
     def render(self, pattern: str) -> Pieces:
-        """Return the filled pattern; nothing if a required fact is not known."""
+        """Return the filled pattern as text and live values; () if a required value is unknown."""
         filled = merge_text(self._fill(parse(self.in_office_words(pattern))) or ())
         tidy = [_DOUBLED_STOPS.sub(_heaviest, p) if isinstance(p, str) else p for p in filled]
         if tidy and isinstance(tidy[0], str):
@@ -75,9 +75,10 @@ class PatternRenderer:
         return merge_text(tidy)
 
     def in_office_words(self, pattern: str) -> str:
-        """Adapt a pattern to the office: `{$place}党委` becomes 街道党工委 in a street.
+        """Return a pattern reworded for the type of office: town, street or county.
 
-        In a county's paper the place becomes 乡镇, since its facts are its townships', not its own.
+        `{$place}党委` becomes 街道党工委 in a street. In a county's paper `{$place}` becomes
+        "townships" (乡镇), since the records are theirs.
         """
         scope = self.facts.scope
         if scope.town:
@@ -101,7 +102,7 @@ class PatternRenderer:
         return pieces
 
     def placeholder(self, name: str) -> Filled:
-        """Fill one placeholder. Raises KeyError for a name that does not exist."""
+        """Return one placeholder's content; None if unknown. Raises KeyError for a bad name."""
         for syntax, fill in self._SYNTAX:
             if match := syntax.fullmatch(name):
                 return fill(self, *match.groups())
@@ -135,7 +136,7 @@ class PatternRenderer:
         return ["、".join(first) + "和" + last] if first else [last]
 
     def _increase(self, code: str) -> Filled:
-        """Fill in a figure's rise since last year; None if small or last year is incomplete."""
+        """Fill in a statistic's rise since last year; None if small or last year is incomplete."""
         if not self.facts.is_comparable(code):
             return None
         growth, more = (f"{code}{AGAINST}{change}" for change in (GROWTH, MORE))
@@ -156,7 +157,7 @@ class PatternRenderer:
         return [chip(TOWN_FIGURE, self.facts.scope.place.name)]
 
     def _figure(self, code: str) -> Filled:
-        """Fill in a figure's value, large sums in 万; None if it is unknown or zero.
+        """Fill in a statistic's value, large sums in 10,000s (万); None if unknown or zero.
 
         Zero is never written, since it may only mean that the register is not kept.
         """
@@ -176,7 +177,7 @@ class PatternRenderer:
         return self._stated("value", code)
 
     def _counted(self, code: str, value: Decimal) -> Filled:
-        """Fill in a count, with 至少 or 余 if some of its parts are unknown or rounded."""
+        """Fill in a count, with "at least" (至少) or "over" (余) if it is incomplete or rounded."""
         number, gaps = Chip(code, format_number(value)), self.facts.assessed(code).gaps
         if not gaps:
             return [number]
@@ -184,7 +185,7 @@ class PatternRenderer:
         return [number, "余"] if is_round else ["至少", number]
 
     def _cell(self, code: str) -> Filled:
-        """Fill in a figure for a table cell, where a known zero is written; None if unknown."""
+        """Fill in a statistic for a table cell, where a known zero is written; None if unknown."""
         if code in self.facts.stated:
             return self._stated_total(code)
         value = self.facts.number(code)
@@ -262,7 +263,7 @@ class PatternRenderer:
         return self._stated("value", self.facts.scope.deputy_prefix + question)
 
     def _group_details(self, of_note: str | None, detail: str) -> Filled:
-        """List a detail's distinct values in the group, noting that 等 is due if any is missing."""
+        """List a field's distinct values in `group`, and note whether "etc." (等) must follow."""
         cite = self.facts.cite_note if of_note else self.facts.cite
         chips = [cite(record, detail) for record in self.group]
         different = [*{item.text: item for item in chips if item}.values()]
@@ -320,7 +321,10 @@ class PatternRenderer:
 
 
 def _is_named(words: str, named: Collection[str], detail: str) -> bool:
-    """《水法》 and 水法贯彻实施 are one topic; 王建 and 王建国 are two names."""
+    """Whether `words` is already in `named`; topics also match if one contains the other.
+
+    《水法》 and 水法贯彻实施 are one topic; 王建 and 王建国 are two names.
+    """
     if detail != "topic":
         return words in named
     bare = words.translate(_TITLE_MARKS)
@@ -334,7 +338,7 @@ def _heaviest(stops: re.Match[str]) -> str:
 
 
 def _enumerate(items: Sequence[Sequence[Piece]]) -> Filled:
-    """Join the items with 、, which titles in 《》 do without."""
+    """Join the items with the list comma (、), except between titles in 《》; None if empty."""
     pieces: list[Piece] = []
     for item in items:
         are_titles = plain_text(pieces).endswith("》") and plain_text(item).startswith("《")

@@ -1,4 +1,4 @@
-"""Find the masks, such as 某某, that a chat model has copied from its request into a paper.
+"""Find the redaction signs (某某) that a chat model has copied from its request into a paper.
 
 The program does not restore the masked words: they may name a road, or somebody in need.
 """
@@ -12,7 +12,7 @@ _MASK = lazy_re(r"\w?某某|（略）|（号码）")
 
 
 def mask_problems(sentence: str, facts: Iterable[Fact]) -> Iterator[SentenceProblem]:
-    """Yield an error for each 某某, （略） or （号码） in a sentence, unless a source has it."""
+    """Yield an error for each redaction sign (某某, （略）) in a sentence that no source has."""
     originals = "\n".join(fact.source or fact.text for fact in facts)
     for mask in _MASK.finditer(sentence):
         if mask[0] not in originals:

@@ -38,7 +38,7 @@ MAX_CUT_OFF_SHIFT = timedelta(days=31)
 
 @dataclass(frozen=True)
 class ReportScope:
-    """The place and period that a paper covers, and optionally the one record it is about.
+    """The town or county and the period that a paper covers, and any one record it is about.
 
     `register_slug` and `row` name an event, group or home, or with DEPUTY a person.
     """
@@ -69,7 +69,7 @@ class ReportScope:
 
     @property
     def subject(self) -> Subject | None:
-        """What the paper is about; None for the town, and for a paper on one event."""
+        """The deputy, group, home or session that the paper is about; None for a town or event."""
         kind = KINDS_BY_SLUG.get(self.register_slug)
         return Subject(kind, self.row - self.key_origin) if kind and self.row else None
 
@@ -79,7 +79,7 @@ class ReportScope:
 
     @cached_property
     def subject_name(self) -> str:
-        """Empty without a subject, and for one that was deleted."""
+        """The name of the deputy, group, home or session the paper is about; "" if none exists."""
         if self.subject is None:
             return ""
         if self.subject.kind is SubjectKind.SESSION:
@@ -105,7 +105,7 @@ class ReportScope:
 
     @cached_property
     def includes_streets(self) -> bool:
-        """Whether a county's paper adds up streets with its towns."""
+        """Whether this is a county's paper and the county has street offices (街道) as well."""
         return self.town is None and self.towns.filter(kind=TownshipKind.STREET).exists()
 
     @property
@@ -127,7 +127,7 @@ class ReportScope:
 
     @cached_property
     def speech_day(self) -> date:
-        """The day on which the paper is read out, used to judge which work is still unfinished.
+        """The day on which the paper is read out, which decides what work is still unfinished.
 
         Totals end on `cut_off` instead. It is the day that the clerk stated, or else that of the
         session, or else the latest day on which that session can be. For a half-year's paper it is
@@ -147,7 +147,7 @@ class ReportScope:
 
     @cached_property
     def follow_ups(self) -> dict[tuple[str, int], list[History]]:
-        """The follow-ups as they stood on the cut-off day, by their source's register and key."""
+        """The follow-up tasks as of the cut-off day, by (register slug, id) of their record."""
         rows = FollowUp.objects.filter(township__in=self.towns).exclude(
             handed_over_on__lt=self.period.first
         )
@@ -164,7 +164,7 @@ class ReportScope:
             taken_on__gt=self.cut_off,
             taken_on__lte=self.speech_day,
         )
-        then = {one.item.pk for source in self.follow_ups for one in self.handed_over(source)}
+        then = {task.item.pk for source in self.follow_ups for task in self.handed_over(source)}
         rows = FollowUp.objects.filter(pk__in=steps.values("follow_up"))
         return [history_of(item, self.speech_day).item for item in rows if item.pk in then]
 
@@ -177,7 +177,7 @@ class ReportScope:
         return {}
 
     def counts(self, code: str, key: int) -> bool:
-        """Whether a figure counts the row. Its keys are read once: building the query is slow."""
+        """Whether the statistic `code` counts the row with id `key`. The ids are read only once."""
         if code not in self._keys_by_figure:
             rows = require_figure(code).rows(self.towns, self.period)
             self._keys_by_figure[code] = frozenset(rows.values_list("pk", flat=True))
@@ -230,7 +230,7 @@ class ReportScope:
 
     @property
     def deputy_prefix(self) -> str:
-        """The prefix of the codes of the facts typed in for this deputy's report: `deputy.12.`."""
+        """The prefix of the codes of the answers typed for this deputy's report: `deputy.12.`."""
         return f"deputy.{(self.row or 0) - self.key_origin}."
 
     @property
@@ -239,7 +239,7 @@ class ReportScope:
         return f"{self.deputy_prefix}cases" if self.register_slug == DEPUTY else "speech.cases"
 
     def sentence_code(self, case_key: str) -> str:
-        """Return the code of the `StatedFact` with the deputy's own sentence on one example."""
+        """Return the `StatedFact` code for the sentence that the deputy wrote on one example."""
         return f"{self.choice_code}.{case_key}"
 
     @property

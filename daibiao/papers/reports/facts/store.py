@@ -1,4 +1,4 @@
-"""Load and cache the figures and records of one paper on first use."""
+"""Load and cache the statistics and records of one paper on first use."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -69,7 +69,7 @@ class CitableRecord:
 
     @property
     def address(self) -> tuple[str, int]:
-        """The register's slug, empty where the row has no register, and the row's key there."""
+        """The (register slug, id) of the record; the slug is "" if it is in no register."""
         if self.kind == NOTE:
             return self.row.book, self.row.row
         kind = KINDS[self.kind]
@@ -77,7 +77,7 @@ class CitableRecord:
 
 
 def valid_citation(code: str) -> Citation | None:
-    """Parse a linked value's code as a `Citation`; None unless its record kind and detail exist."""
+    """Parse a live value's code as a `Citation`; None unless its record kind and field exist."""
     citation = Citation.parse(code)
     if citation is None or citation.kind not in KINDS:
         return None
@@ -85,31 +85,31 @@ def valid_citation(code: str) -> Citation | None:
 
 
 def detail_of(code: str) -> RecordDetail | None:
-    """Return the record detail that a linked value's code cites; None for a figure or a count."""
+    """Return the record field that a live value's code cites; None for a statistic or a count."""
     citation = valid_citation(code)
     return KINDS[citation.kind].details.get(citation.detail) if citation else None
 
 
 def names_person(code: str) -> bool:
-    """Whether a linked value's code cites a person's name, in the roster or not."""
+    """Whether a live value's code cites a person's name, in the roster or not."""
     detail = detail_of(code)
     return detail is not None and detail.is_person
 
 
 def is_prose(code: str) -> bool:
-    """Whether a linked value's code cites free text rather than a number, date or name."""
+    """Whether a live value's code cites free text rather than a number, date or name."""
     detail = detail_of(code)
     return detail is not None and detail.is_prose
 
 
 def privacy_of(code: str) -> DetailPrivacy:
-    """Return the privacy class of the text that a code cites; VALUE for a figure or a count."""
+    """Return the privacy class of the text that a code cites; VALUE for a statistic or count."""
     detail = detail_of(code)
     return detail.privacy if detail else DetailPrivacy.VALUE
 
 
 class ReportFacts:
-    """Loads and caches the figures and records from which one paper is written.
+    """Loads and caches the statistics and records from which one paper is written.
 
     It does not notice later changes to the registers; `recent_facts` gives a current one.
     """
@@ -132,7 +132,7 @@ class ReportFacts:
         self._open: dict[tuple[str, ...], set[tuple[str, ...]]] = {}
 
     def without_records(self) -> ReportFacts:
-        """Return a copy that shares the loaded names, notes and typed facts, but no other cache."""
+        """Return a copy that shares the loaded names, notes and answers, but no other cache."""
         facts = ReportFacts(self.scope, only_confirmed=self.only_confirmed)
         facts.residents, facts.public_names = self.residents, self.public_names
         facts.confidential, facts.notes, facts.stated = self.confidential, self.notes, self.stated
@@ -145,7 +145,7 @@ class ReportFacts:
 
     @cached_property
     def scope_words(self) -> dict[str, str]:
-        """The words for the paper's place and period, by placeholder: `place`, `since` etc."""
+        """The words for the paper's area and period, by placeholder: `place`, `since` etc."""
         return scope_words(self.scope)
 
     @cached_property
@@ -159,7 +159,7 @@ class ReportFacts:
 
     @cached_property
     def confidential_texts(self) -> frozenset[str]:
-        """The own words and the summaries of the confidential opinions of any year."""
+        """The original texts and the summaries of the confidential opinions of any year."""
         opinions = Opinion.objects.filter(township__in=self.scope.towns, secret=True).order_by()
         texts = opinions.values_list("content", "hidden_content")
         return frozenset(text for pair in texts for text in pair) - {"", NO_SUMMARY}
@@ -181,7 +181,7 @@ class ReportFacts:
 
     @cached_property
     def deputy_name(self) -> str:
-        """Whom a deputy's paper is about; empty in any other."""
+        """The name of the deputy whom the paper is about; "" for any other paper."""
         own = self.candidates("deputy") if self.scope.register_slug == DEPUTY else []
         return str(own[0].row.name) if own else ""
 
@@ -197,11 +197,11 @@ class ReportFacts:
 
     @cached_property
     def confirmed_totals(self) -> set[str]:
-        """The codes of the figures whose total the clerk confirmed for exactly this period."""
+        """The codes of the statistics whose total the clerk confirmed for exactly this period."""
         return {fact.code for fact in self._known.stated}
 
     def cites_total(self, code: str) -> bool:
-        """Whether a code cites a total typed by the clerk, which is refreshed like its figure."""
+        """Whether a live value's code cites a total that the clerk typed in for a statistic."""
         citation = valid_citation(code)
         if citation is None or citation.kind != STATED:
             return False
@@ -224,7 +224,7 @@ class ReportFacts:
 
     @cached_property
     def written_up(self) -> WrittenUp:
-        """The registers filled mostly from news items; none for a paper on one subject."""
+        """The registers filled mostly from news items; none for a paper on a deputy or an event."""
         scope = self.scope
         if scope.register_slug:
             return WrittenUp()
@@ -233,7 +233,7 @@ class ReportFacts:
         return find_written_up(scope.towns, scope.period)
 
     def assessed(self, code: str) -> FigureResult:
-        """Return the figure as exact, confirmed, a lower bound or unknown."""
+        """Return a statistic's total, classed as exact, confirmed, a lower bound or unknown."""
         if code not in self._totals:
             self.count_figures([code])
             counted, town = self._counts[code], self.scope.town
@@ -251,7 +251,7 @@ class ReportFacts:
         return term.years_of(town.pk, require_figure(code)) if term and town else []
 
     def is_floor(self, code: str) -> bool:
-        """Whether a figure is only a lower bound: partly recorded, with no total confirmed."""
+        """Whether a statistic is only a lower bound: partly recorded, with no total confirmed."""
         return self.assessed(code).has_gap(Cause.PARTLY_RECORDED)
 
     def is_news(self, record: CitableRecord) -> bool:
@@ -264,12 +264,12 @@ class ReportFacts:
         )
 
     def cite_note(self, record: CitableRecord, detail: str) -> Chip | None:
-        """Return a linked quote of one detail of the clerk's note on a record, or None."""
+        """Return a live quotation of one field of the clerk's note on a record, or None."""
         note = self.notes.get(record.address)
         return self.cite(CitableRecord(NOTE, note), detail) if note else None
 
     def passage_of(self, record: CitableRecord) -> Chip | None:
-        """Return a linked quote of the ready-made passage in a record's note, or None.
+        """Return a live quotation of the ready-made passage in a record's note, or None.
 
         A passage names no year, so a review of several years gets None.
         """
@@ -288,7 +288,7 @@ class ReportFacts:
 
     @cached_property
     def town_names(self) -> Names:
-        """The places and people by which a typed number may narrow a figure."""
+        """The names of villages, people and so on by which a text may narrow a statistic."""
         return load_place_names(self.scope.place, self.scope.period)
 
     @cached_property
@@ -330,7 +330,7 @@ class ReportFacts:
         return self.stated[code].value if code in self.stated else ""
 
     def is_comparable(self, code: str) -> bool:
-        """Whether last year's value is complete enough to compare: it has records from spring."""
+        """Whether last year's statistic is complete enough to compare: it has rows from spring."""
         if not self.has_last_year or code in self.stated:
             return False
         first = self.scope.period.a_year_earlier.first
@@ -338,7 +338,7 @@ class ReportFacts:
         return require_figure(code).source.rows(self.scope.towns, spring).exists()
 
     def count_figures(self, codes: Iterable[str]) -> None:
-        """Count these together: one query for each table instead of one for each figure."""
+        """Count and cache these statistics, with one query per table instead of one for each."""
         figures = [require_figure(code) for code in sorted(set(codes) - self._counts.keys())]
         queries = [figure for figure in figures if is_query(figure.code)]
         batches = [[figure for figure in figures if not is_query(figure.code)]]
@@ -349,7 +349,7 @@ class ReportFacts:
             self._counts |= counts_of(self.scope.place, self.scope.period, batch)
 
     def counts(self, codes: Collection[str]) -> Counts:
-        """Return what the registers count for these figures, whatever the clerk has stated."""
+        """Return the counts of these statistics from the registers, ignoring typed-in totals."""
         self.count_figures(codes)
         return {code: self._counts[code] for code in codes}
 
@@ -362,17 +362,17 @@ class ReportFacts:
 
     @cached_property
     def leads(self) -> Leads:
-        """Where the rows of a figure that counts none may have been registered instead."""
+        """Hints at where else the rows of a statistic that counts 0 may have been recorded."""
         return Leads(self.scope.towns, self.scope.period)
 
     def counted(self, code: str) -> Decimal | None:
-        """Return what the registers count, whatever the clerk has stated."""
+        """Return a statistic's count from the registers, ignoring any total typed by the clerk."""
         self.count_figures([code])
         value = self._counts[code].value
         return Decimal(value) if isinstance(value, int | Decimal) else None
 
     def number(self, code: str) -> Decimal | None:
-        """Return a figure's total as typed by the clerk, or else as counted; None if unknown.
+        """Return a statistic's total as typed by the clerk, or else as counted; None if unknown.
 
         It is also None if another total of the same register was typed in, and in a town's paper if
         only news items give the count; a county's paper uses that as a lower bound.
@@ -389,7 +389,7 @@ class ReportFacts:
         return Decimal(value) if isinstance(value, int | Decimal) else None
 
     def rows(self, name: str) -> Rows:
-        """Return the scope's rows of the `RecordKind` with this name, the most important first."""
+        """Return the paper's rows of the `RecordKind` with this name, the most important first."""
         if name not in self._rows:
             self._rows[name] = self._query(name)
         return self._rows[name].all()
@@ -446,7 +446,7 @@ class ReportFacts:
         return found if found < MAX_CANDIDATES else self.rows(name).count()
 
     def is_starred(self, record: CitableRecord) -> bool:
-        """Whether the record is marked for the report; a deputy's own choice overrides marks."""
+        """Whether the clerk starred the record for reports, or the deputy chose it for this one."""
         if self.scope.register_slug == DEPUTY and self.has_chosen_cases:
             return self.case_key(record) in self.answer(self.scope.choice_code).split()
         note = self.notes.get(record.address)
@@ -462,14 +462,14 @@ class ReportFacts:
         return self.cite(record, RESULT) if has_result else None
 
     def has_remarked_result(self, record: CitableRecord) -> bool:
-        """Whether the record's sentence would tell a result from its remark."""
+        """Whether the sentence on this record would quote a result from its remark column."""
         if "story_result" not in KINDS[record.kind].details:
             return self.result_of(record) is not None
         result = result_in_remark(record.row, self.scope.cut_off)
         return bool(result) and self.story(record)["result"] == result
 
     def _is_result_said(self, record: CitableRecord, result: str) -> bool:
-        """Whether the clerk's own account of the record has these words, or all their amounts."""
+        """Whether the clerk's note or the record's outcome has `result`, or all its amounts."""
         note = self.notes.get(record.address)
         told = [note.outcome, note.passage] if note else []
         account = "。".join([*told, getattr(record.row, "outcome", "")])
@@ -477,7 +477,7 @@ class ReportFacts:
         return result in account or (bool(amounts) and amounts <= said)
 
     def case_key(self, record: CitableRecord) -> str:
-        """Return a key such as `opinions:12` that stays the same when the town joins a county."""
+        """Return a record's key (`opinions:12`), which survives a move to the county's database."""
         slug, key = record.address
         return f"{slug}:{key - self.scope.key_origin}"
 
@@ -553,8 +553,8 @@ class ReportFacts:
     def in_own_voice(self, record: CitableRecord, story: Story) -> Story:
         """Return `story` with the ready-made sentence that suits the paper's author.
 
-        A deputy's report uses the deputy's own sentence (我) on a matter instead of the office's. A
-        note cited by itself gets none.
+        A deputy's report uses the deputy's first-person sentence on an opinion or suggestion
+        instead of the office's. A note cited by itself gets none.
         """
         if record.address[0] not in MATTERS:
             return story
@@ -609,7 +609,7 @@ class ReportFacts:
         ]
 
     def unread_pieces(self, chips: Iterable[Chip]) -> list[tuple[CitableRecord, str]]:
-        """Return (record, detail) for each quoted free text that nobody has reviewed.
+        """Return (record, field name) for each quoted free text that nobody has reviewed.
 
         Problems, actions and results are tracked separately (`unconfirmed_parts`).
         """
@@ -631,7 +631,7 @@ class ReportFacts:
         return not is_read(self.notes.get(record.address), name, words)
 
     def unseen_codes(self, chips: Iterable[Chip]) -> frozenset[str]:
-        """Return the codes of the linked values that quote text which nobody has confirmed."""
+        """Return the codes of the live values that quote text which nobody has confirmed."""
         prose = [chip for chip in chips if is_prose(chip.code)]
         self.load_cited([*filter(None, (valid_citation(chip.code) for chip in prose))])
         return frozenset(
@@ -644,7 +644,7 @@ class ReportFacts:
         return int(record.row.pk) - self.scope.key_origin
 
     def words(self, record: CitableRecord, name: str) -> str:
-        """Return a detail of a record; empty if it is unknown, confidential or names a resident."""
+        """Return a record's field as text; "" if unknown, confidential or naming a resident."""
         if (record, name) not in self._words:
             if name not in KINDS[record.kind].details:
                 raise KeyError(
@@ -672,7 +672,7 @@ class ReportFacts:
         return Chip(Citation(record.kind, detail, self.key(record)).code, words) if words else None
 
     def cited_records(self, citation: Citation) -> list[CitableRecord]:
-        """Return the records that a citation refers to; [] if its `RecordKind` lost the record."""
+        """Return the records that a citation refers to; [] if the row is no longer of that kind."""
         kind = citation.kind
         if citation.key is None:
             return [CitableRecord(kind, row) for row in self.rows(kind)]
@@ -681,7 +681,7 @@ class ReportFacts:
         return [record] if record else []
 
     def cited_addresses(self, chips: Iterable[Chip]) -> set[tuple[str, int]]:
-        """Return (register slug, key) for each single record that the linked values quote."""
+        """Return (register slug, id) for each single record that the live values quote."""
         citations = [c for chip in chips if (c := valid_citation(chip.code)) and c.key is not None]
         self.load_cited(citations)
         return {record.address for c in citations for record in self.cited_records(c)}

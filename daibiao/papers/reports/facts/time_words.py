@@ -1,4 +1,4 @@
-"""Give the words for a paper's place and period, which fill `{$place}`, `{$since}` and so on."""
+"""Give the words for a paper's area and period, which fill `{$place}`, `{$since}` and so on."""
 
 from datetime import date, timedelta
 
@@ -16,7 +16,10 @@ DECEMBER = 12
 
 
 def scope_words(scope: ReportScope) -> dict[str, str]:
-    """Return the values of `{$place}`, `{$since}` and so on, by name; "" omits the clause."""
+    """Return the words for a paper's area and period, by placeholder name (`place`, `since`).
+
+    An empty word makes a pattern omit its clause.
+    """
     period = scope.period
     county = scope.town.county if scope.town else scope.place
     above = county.name[-1] if county and county.name[-1] in "区市旗" else "县"
@@ -50,7 +53,7 @@ def _as_of(day: date, *, with_year: bool) -> str:
 
 
 def years_in_words(period: Period) -> str:
-    """Return a period's length in whole years: 四年."""
+    """Return a period's length in whole years, in Chinese words: 四年."""
     years = max(1, round((period.last - period.first).days / DAYS_IN_A_YEAR))
     return f"{in_chinese(years).replace('二', '两')}年"
 

@@ -11,13 +11,13 @@ from daibiao.papers.reports.values import FigureValue, Values
 
 
 def withheld_totals(totals: Counts, leads: Leads | None = None) -> Mapping[str, str]:
-    """Map the code of each figure that must not be filled in as a total to the reason."""
+    """Map the code of each incomplete statistic to a message on why it is not filled in."""
     partial = (total for total in totals.values() if total.basis.is_partial)
     return {total.figure.code: _advice(total, leads) for total in partial}
 
 
 def values_of(figures: Counts, empty: Mapping[str, str] | None = None) -> Values:
-    """Convert counts to values. `empty` maps a code to why its total is not known."""
+    """Convert counted results to `FigureValue`s; `empty` maps a code to why it is not filled in."""
     return {code: _value(figure, (empty or {}).get(code, "")) for code, figure in figures.items()}
 
 

@@ -1,4 +1,4 @@
-"""Load the names, sessions, subject and years by which a text's figures are narrowed."""
+"""Load the context needed to interpret a text's numbers: a town's names, sessions and years."""
 
 from dataclasses import replace
 
@@ -36,7 +36,7 @@ def town_setting(
     """Load the names, sessions and period needed to interpret the numbers of a text.
 
     The sessions are loaded only if the text may name one. With `is_past` the text is an earlier
-    year's paper, whose own year is read as the scope's year.
+    year's paper, whose year is read as the year of `scope`.
     """
     setting = TownSetting(
         names=names, period=scope.period, frame=_frame(scope, text, is_past=is_past)
@@ -60,7 +60,7 @@ def town_setting(
 
 
 def remembered_for(town: Township, subject: Subject | None) -> RememberedFigures:
-    """Return the figures chosen earlier for each phrase, limited to the paper's subject."""
+    """Return the statistics chosen earlier for each phrase, limited to `subject` if given."""
     return {
         phrase: {
             narrowed: source

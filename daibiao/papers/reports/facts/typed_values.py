@@ -1,7 +1,7 @@
-"""Keep each number that was typed into a paper's blank as a stated total, under its words.
+"""Store each number typed into a paper's blank, keyed by the phrase around the number.
 
-The next paper of that period is offered it, and is compared with it. It follows the paper that it
-was typed into: it changes when it is corrected there, and goes when it is deleted there.
+Later papers on that period get the number as a suggestion, and are compared with it. The stored
+number is corrected or deleted whenever it is in the paper that it was typed into.
 """
 
 from collections import Counter
@@ -24,7 +24,7 @@ TypedFacts = dict[str, tuple[Fact, str]]
 
 
 def keep_typed_values(report: Report, text: str, by: Author, new: Collection[str] = ()) -> None:
-    """Save the numbers typed into a report's blanks as stated facts, keyed by their phrase.
+    """Save the numbers typed into a report's blanks as `StatedFact` rows, keyed by their phrase.
 
     The `new` phrases are added; those saved earlier are updated or deleted to match `text`. The
     report's own entry in the log covers these writes.
@@ -65,7 +65,7 @@ def _numbers_by_phrase(text: str) -> dict[str, str]:
 
 
 def stated_rows(scope: ReportScope) -> list[StatedRow]:
-    """Return, as tuples, all the facts that clerks of the scope's towns have typed in."""
+    """Return, as tuples, all the totals and answers typed in for the paper's towns."""
     rows = StatedFact.objects.filter(township__in=scope.towns, report__deleted_at=None).order_by(
         "pk"
     )
@@ -82,7 +82,7 @@ def typed_facts(scope: ReportScope, rows: Iterable[StatedRow]) -> TypedFacts:
     for code, first, last, words, paper, *_ in rows if scope.town and not scope.row else ():
         if not code.startswith(TYPED) or (first, last) != (scope.period.first, scope.period.last):
             continue
-        for amount in (one for one in find_amounts(words)[:1] if one.bound is Bound.EXACT):
+        for amount in (found for found in find_amounts(words)[:1] if found.bound is Bound.EXACT):
             said, name = format_number(amount.value), _NAME.format(unit=amount.unit)
             total = FactTotal(code="", name=name, value=amount.value, unit=amount.unit, said=said)
             facts[code] = Fact(key=code, text=f"以前人工填报过：{words}", total=total), paper

@@ -1,7 +1,7 @@
-"""Cache the lines of a period's records, and after a write renew only the lines that it affects.
+"""Cache the descriptions of a period's records, and rebuild only those that a write affects.
 
-A line depends on every table that was read to word its kind. In the table of a register that
-`is_standalone`, it depends only on the rows that its record links to.
+A description depends on every table that was read to word its kind of record. In the table of a
+register that `is_standalone`, it depends only on the rows that its record refers to.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -51,7 +51,7 @@ class _WordedKind:
 
 @dataclass(frozen=True)
 class _Worded:
-    """The cached facts of all records as of `last_write`, with the inputs they depend on.
+    """The cached descriptions of all records as of `last_write`, with the inputs they depend on.
 
     `searched` are the texts in which the names of residents were looked for.
     """
@@ -66,7 +66,7 @@ class _Worded:
 
 @dataclass
 class _Changes:
-    """The `tables` that were written, as a whole or in some `rows`, and the changed `notes`."""
+    """What was written since the cache was built: whole tables, single rows and notes."""
 
     notes: Collection[Address] = ()
     tables: set[str] = field(default_factory=set)
@@ -119,7 +119,7 @@ def worded_records(facts: ReportFacts, kinds: Iterable[str], word: WordRecords) 
 
 
 def _setting_of(facts: ReportFacts) -> object:
-    """Return the inputs, other than residents' names, whose change invalidates every fact."""
+    """Return the inputs, other than residents' names, whose change invalidates the whole cache."""
     answers = {code: answer.value for code, answer in facts.stated.items() if code not in BY_CODE}
     return timezone.localdate(), facts.scope.speech_day, answers, facts.confidential_texts
 
@@ -153,14 +153,14 @@ def _changes_since(
 def _tables_read_by_queries() -> frozenset[str]:
     """Return the labels of the tables whose use shows in the SQL: all but those of `places`.
 
-    A scope already holds its town, and reads it without a query.
+    A `ReportScope` already holds its town, and reads it without a query.
     """
     models = apps.get_models(include_auto_created=True)
     return frozenset(m._meta.label for m in models if m._meta.app_label != "places")
 
 
 def _word_kind(name: str, shared: ReportFacts, word: WordRecords, left: _WordedKind) -> _WordedKind:
-    """Return the current facts of one `RecordKind`, reusing the still valid ones in `left`."""
+    """Return the descriptions of one kind's records, reusing the still valid ones in `left`."""
     facts = shared.without_records()  # or what an earlier kind has loaded would not be noticed
     limit, lines = MAX_RECORDS if facts.scope.town else MAX_CANDIDATES, dict(left.lines)
     with _noting_statements() as statements:

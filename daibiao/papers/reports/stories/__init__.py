@@ -1,4 +1,4 @@
-"""The story of a record (事例): its problem, the action taken and the result.
+"""Find the texts that let a paper cite a record as an example: problem, action and result.
 
 The program never cuts words out of a text. `story.py` holds the parts, `sources.py` finds the short
 texts that can be quoted whole, `achievements.py` says whether the thing was done, and `hints.py`

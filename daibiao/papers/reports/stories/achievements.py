@@ -1,4 +1,4 @@
-"""Decide whether a record shows that the thing was done. An answered matter is not a solved one."""
+"""Decide whether an opinion or suggestion was really solved, and not merely answered."""
 
 from datetime import date
 from typing import Any
@@ -22,7 +22,7 @@ def stated_outcome(row: Any, until: date) -> str:
 
 
 def is_only_answered(row: Any, until: date) -> bool:
-    """Whether the matter ended with a promise or an explanation."""
+    """Whether an opinion or suggestion ended with only a promise or an explanation."""
     return stated_outcome(row, until) in {Outcome.PROMISED, Outcome.EXPLAINED}
 
 

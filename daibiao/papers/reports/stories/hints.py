@@ -1,6 +1,7 @@
-"""Find what a person should notice before words are read aloud: names and private matters.
+"""Find possible names, personal numbers and private matters in a text, for a person to review.
 
-These are guesses. They miss some names and take some words for one, so no stored text is changed.
+These are guesses: they miss some names and mistake some words for names, so no stored text is
+changed.
 """
 
 import re
@@ -93,7 +94,7 @@ def hints_in(
 
 
 def tagged_names(text: str, public: Collection[str]) -> list[Span]:
-    """Return where the tagger finds a name that is no part of one of the `public` names."""
+    """Return the spans in which the name tagger finds a person's name, outside `public` names."""
     spans = [
         (name.start, name.end)
         for name in tag_names(text)
@@ -108,9 +109,9 @@ def tagged_names(text: str, public: Collection[str]) -> list[Span]:
 
 
 def _names_after_villages(text: str, public: Collection[str]) -> Iterator[Span]:
-    """Tag again what follows a village of the town, since the tagger may not see where it ends.
+    """Yield the spans of the people's names that directly follow a known village's name.
 
-    In 临漳村史有才 it reads 村史.
+    The tagger may not see where the village ends: in 临漳村史有才 it reads 村史.
     """
     villages = tuple(name for name in public if name.endswith(("村", "社区")))
     for match in _AFTER_VILLAGE.finditer(text):
@@ -120,7 +121,7 @@ def _names_after_villages(text: str, public: Collection[str]) -> Iterator[Span]:
 
 
 def introduced_names(text: str, public: Collection[str]) -> list[Span]:
-    """Return where a resident's role or a form of address marks a name: 低保户周厚琼, 郑大爷."""
+    """Return the spans of names beside a resident's role (低保户) or a form of address (大爷)."""
     unspaced = Unspaced(text)
     matches = (*_after_role(unspaced.text), *_BEFORE_ROLE.finditer(unspaced.text))
     found = [match.span("name") for match in matches]
@@ -136,7 +137,7 @@ def introduced_names(text: str, public: Collection[str]) -> list[Span]:
 
     def as_tagged(span: Span) -> Span:
         """Return the tagger's overlapping span, if any: a regex overshoots in 村民李强说."""
-        return next((one for one in tagged if one[0] < span[1] and span[0] < one[1]), span)
+        return next((name for name in tagged if name[0] < span[1] and span[0] < name[1]), span)
 
     roster = {
         (name.start, name.end)
@@ -147,7 +148,7 @@ def introduced_names(text: str, public: Collection[str]) -> list[Span]:
 
 
 def _outside_public_names(spans: Iterable[Span], text: str, public: Collection[str]) -> list[Span]:
-    """Drop the spans that are masked already or lie within a public name; cut such names off."""
+    """Return the spans that are not masked yet, with any public names cut out of them."""
     found = [(start, end) for start, end in spans if "某" not in text[start:end]]
     plain = without_spaces(text)
     names = _with_short_forms(public, plain) if found else ()
@@ -175,7 +176,7 @@ def _around_public_name(span: Span, text: str, public: Collection[str]) -> list[
 def may_expose_someone(text: str) -> bool:
     """Whether the text names a resident by role, gives a number or tells of a private matter.
 
-    Other names are left out of this: nearly every news item names an official.
+    Names without a role do not count: nearly every news item names an official.
     """
     is_named = likely_resident(text) or _HALF_HIDDEN_NAME.search(text)
     return bool(is_named or is_private_matter(text) or [*find_numbers(text)])
@@ -203,7 +204,10 @@ def possible_residents(text: str, public: Collection[str] = ()) -> list[str]:
 
 
 def _after_role(text: str) -> Iterator[re.Match[str]]:
-    """Yield what follows 村民 or the like, unless it is an ordinary word: 群众冷暖, 农户安装."""
+    """Yield each possible name after a word such as "villager" (村民), except ordinary words.
+
+    群众冷暖 and 农户安装 name nobody.
+    """
     return (match for match in _AFTER_ROLE.finditer(text) if not is_ordinary_word(match["name"]))
 
 

@@ -1,4 +1,4 @@
-"""Pick the telling words of a short text, to find the stored texts that bear on it."""
+"""Extract search terms from a short Chinese text, to find stored texts on the same topic."""
 
 from daibiao.lib.lazy_regex import lazy_re
 
@@ -13,6 +13,6 @@ _EVERYWHERE = lazy_re(
 
 
 def key_words(text: str) -> list[str]:
-    """Return each pair of neighbouring characters, but none from words that name no subject."""
+    """Return the distinct pairs of adjacent Chinese characters in a text, without stop words."""
     runs = _CHINESE.findall(_EVERYWHERE.sub(" ", text))
     return [*dict.fromkeys(run[at : at + 2] for run in runs for at in range(len(run) - 1))]

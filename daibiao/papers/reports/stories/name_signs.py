@@ -1,4 +1,4 @@
-"""Read what stands beside a possible name, to propose whether it may stay in a paper."""
+"""Tell from its context whether a possible name is an official's, or no person's name at all."""
 
 import re
 
@@ -28,7 +28,7 @@ _LANDMARK_ENDINGS = frozenset("河湖溪渠岭路街")
 
 
 def is_official(text: str, span: Span) -> bool:
-    """Whether the name stands beside a post or in a by-line: 镇长贺立新, （通讯员 郭占魁）."""
+    """Whether the name at `span` is beside a job title (镇长贺立新) or in a by-line."""
     start, end = span
     before = text[max(0, start - LOOK_BACK) : start]
     if _AFTER_POST.search(before) or _AFTER_CREDIT.search(before) or _BEFORE_POST.match(text, end):

@@ -1,4 +1,4 @@
-"""Find where a text repeats other texts word for word, however the words got there."""
+"""Find the passages of a text that repeat other texts word for word."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -13,7 +13,10 @@ _CLAUSE = lazy_re(r"\w+")
 
 @dataclass(frozen=True)
 class RepeatLength:
-    """The minimum copy: a whole clause of `clause` characters, or `run` of a longer one."""
+    """How long a match must be to count as a copy, in characters.
+
+    A whole clause must have `clause` characters; of a longer clause, `run` are enough.
+    """
 
     clause: int
     run: int
@@ -39,12 +42,12 @@ class RepeatFinder:
             self._phrases.setdefault(len(phrase), set()).add(phrase)
 
     def allow(self, public: str) -> None:
-        """Stop recognising the phrases that also stand in this text."""
+        """Stop matching the phrases that also occur in the text `public`."""
         for length, phrases in self._phrases.items():
             phrases.difference_update(public[at : at + length] for at in range(len(public)))
 
     def spans(self, text: str) -> list[Span]:
-        """Return where the text has one of the phrases; the spans do not touch."""
+        """Return the spans of `text` that repeat an added text, with adjacent spans merged."""
         return merge_spans(self._matches(text))
 
     def found_in(self, text: str) -> bool:

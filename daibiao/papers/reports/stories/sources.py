@@ -51,7 +51,7 @@ def short_cells(sources: list[StorySource]) -> dict[str, str]:
 
 
 def as_statement(text: str) -> str:
-    """Return a text without its last stop if it is one short statement, and else nothing."""
+    """Return a text without its final punctuation if it is one short statement; else ""."""
     statement = text.strip().rstrip(_LAST_STOPS)
     is_short = MIN_STATEMENT_LENGTH <= len(statement) <= MAX_STATEMENT_LENGTH
     if not is_short or is_nothing(statement) or _INNER_STOP.search(statement.rstrip("？?")):
@@ -60,7 +60,7 @@ def as_statement(text: str) -> str:
 
 
 def result_in_remark(row: Any, until: date) -> str:
-    """Return what the remark of a closed matter says was done: 硬化1.8公里, 灌渠已清理; or ""."""
+    """Return the result stated in a closed opinion's or suggestion's remark (灌渠已清理), or ""."""
     if not (isinstance(row, Opinion | Suggestion) and row.remark and _is_closed(row, until)):
         return ""
     statements = map(as_statement, _REMARK_PARTS.split(row.remark))
@@ -68,19 +68,21 @@ def result_in_remark(row: Any, until: date) -> str:
 
 
 def result_of_work(remark: str) -> str:
-    """Return what the remark of an event or a project says came of it, or "".
+    """Return the result stated in an event's or project's remark, without logistics; or "".
 
     Of 接待群众9人，当场解决问题2个 that is the second clause.
     """
     for statement in map(as_statement, _REMARK_PARTS.split(remark)):
-        clauses = (one for one in statement.split("，") if not _ABOUT_ARRANGEMENTS.search(one))
+        clauses = (
+            clause for clause in statement.split("，") if not _ABOUT_ARRANGEMENTS.search(clause)
+        )
         if states_result(result := "，".join(clauses)) and not is_private_matter(result):
             return result
     return ""
 
 
 def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
-    """Whether a non-confidential matter was closed by `until`, not by a mere promise or reply."""
+    """Whether an opinion or suggestion is not confidential and was solved by `until`."""
     if is_result_in_doubt(matter, until):
         return False
     if isinstance(matter, Opinion):
@@ -94,7 +96,7 @@ def _is_closed(matter: Opinion | Suggestion, until: date) -> bool:
 
 
 def is_result_in_doubt(row: Any, until: date) -> bool:
-    """Whether a matter's reply came after `until`, or was rejected and not made good since."""
+    """Whether an opinion's or suggestion's reply came after `until`, or stands rejected."""
     if isinstance(row, Opinion):
         current = round_on(row, until)
         is_reopened = current is not row and current.result == Result.OPEN

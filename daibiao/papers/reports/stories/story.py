@@ -1,4 +1,4 @@
-"""A record's story: its situation, problem, action and result, as texts that a paper may quote.
+"""The `Story` class: a record's situation, problem, action and result, as quotable texts.
 
 The `situation` of an opinion or a suggestion is its whole sentence, as the clerk worded it.
 """
@@ -54,5 +54,5 @@ class Story:
 
 
 def speaks_in_person(text: str) -> bool:
-    """Whether a text has 我, 你 or 您, which would mean other people when read in a speech."""
+    """Whether a text says "I" or "you" (我, 你, 您), which would mislead if read in a speech."""
     return _IN_PERSON.search(text) is not None

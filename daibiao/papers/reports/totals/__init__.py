@@ -1,1 +1,1 @@
-"""Count figures for a town or a county, add the stated totals, and say how sure they are."""
+"""Count statistics for a town or county, apply typed-in totals, and say how certain each is."""

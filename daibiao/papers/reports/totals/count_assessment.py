@@ -1,6 +1,7 @@
-"""Assess counts with what only the town knows: its news items, imports and confirmed totals.
+"""Turn a town's raw counts into totals that are exact, confirmed, a lower bound or unknown.
 
-Pages, workbooks, county forms, the command, the API and the county all take their totals here.
+This allows for news items, unfinished imports and the totals that the clerk confirmed. Pages,
+workbooks, county forms, the command, the API and the county all take their totals here.
 """
 
 from collections.abc import Iterator
@@ -58,7 +59,7 @@ class KnownTotals:
                 self._add_statement(fact, counts[fact.township_id][fact.code])
 
     def of_town(self, town: int, counts: Counts) -> Counts:
-        """Return the town's counts with the value and the basis of each total."""
+        """Return the town's counts as totals, each exact, confirmed, a lower bound or unknown."""
         return {code: self._total(town, counted) for code, counted in counts.items()}
 
     def written_up(self, town: int) -> WrittenUp:
@@ -117,7 +118,7 @@ class KnownTotals:
 
 
 def _has_waiting_and_stated(towns: QuerySet[Township], period: Period) -> tuple[bool, bool]:
-    """Whether any town has an unfinished import, and a stated total. Most have neither."""
+    """Return (any town has an unfinished import, any town has a typed-in total)."""
     left = LeftBook.objects.filter(batch__township=OuterRef("pk"), **OPEN)
     is_total = Q(code__in=BY_CODE) | Q(first=period.first, last=period.last)
     stated = StatedFact.objects.filter(is_total, township=OuterRef("pk"), year=period.book_year)
@@ -126,7 +127,10 @@ def _has_waiting_and_stated(towns: QuerySet[Township], period: Period) -> tuple[
 
 
 def is_overtaken(stated: Number, counted: FigureResult, written_up: WrittenUp) -> bool:
-    """Whether the count now exceeds a provisional confirmed total: 0, or one for news items."""
+    """Whether the count now exceeds a provisional total typed by the clerk.
+
+    A total is provisional if it is 0, or if its register is filled mostly from news items.
+    """
     is_provisional = not stated or written_up.is_floor(counted.figure)
     return is_provisional and sum_values([counted.value]) > stated
 

@@ -1,7 +1,7 @@
-"""Count figures for a town or a whole county.
+"""Count statistics for a town or a whole county.
 
-A county also counts what it was told: sealed files, answers and typed values. A higher layer reads
-those, through `settings.COUNTS_ELSEWHERE`.
+A county also counts the numbers reported to it: in sealed files, in replies, or typed in. A higher
+layer reads those, through `settings.COUNTS_ELSEWHERE`.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -49,7 +49,9 @@ def counts_of(place: Township | County, period: Period, figures: Sequence[Figure
     if isinstance(place, Township):
         return count_by_source(towns_of(place), period, figures, versions([place.pk]))
     towns, reported = towns_of(place), _reported(place, period)
-    of_list = [one for one in figures if one.kind is Kind.NAME or one is TOWNSHIPS_LISTED]
+    of_list = [
+        figure for figure in figures if figure.kind is Kind.NAME or figure is TOWNSHIPS_LISTED
+    ]
     sums = count(towns, period, of_list) if of_list else {}
     numbers = [figure for figure in figures if figure.code not in sums]
     for figure, totals in _totals_by_town(place, period, numbers, reported):
@@ -66,7 +68,7 @@ def _totals_by_town(
     was reported for those days, and one for a named township uses that township's total.
     """
     towns, by_days = [*towns_of(county)], dict[Period, dict[str, Figure]]()
-    wholes = [_as_reported(one, period, by_days=bool(reported.away)) for one in figures]
+    wholes = [_as_reported(figure, period, by_days=bool(reported.away)) for figure in figures]
     for whole, days, _ in wholes:
         by_days.setdefault(days, {})[whole.code] = whole
     counted = {
@@ -84,10 +86,13 @@ def _totals_by_town(
 
 
 def _as_reported(figure: Figure, period: Period, *, by_days: bool) -> tuple[Figure, Period, str]:
-    """Return the figure and the days to ask the townships for, and the one township named."""
+    """Return the unfiltered statistic and period under which townships report `figure`.
+
+    The third value is the name of the one township that `figure` is limited to, or "".
+    """
     code, name = without_township(figure.code)
     whole, filters = require_figure(code) if name else figure, filters_of(code)
-    is_of_months = [one.column for one in filters] == [TIME] and whole.kind is not Kind.STOCK
+    is_of_months = [only.column for only in filters] == [TIME] and whole.kind is not Kind.STOCK
     if by_days and is_of_months and code == code_of(base_of(code), filters):
         days = days_of(filters[0].value, period)
         if days.first in period and days.last in period:
@@ -98,12 +103,12 @@ def _as_reported(figure: Figure, period: Period, *, by_days: bool) -> tuple[Figu
 def count_by_town(
     towns: QuerySet[Township], period: Period, figures: Sequence[Figure], reported: ReportedTotals
 ) -> dict[int, dict[str, tuple[FigureResult, TotalOrigin]]]:
-    """Return each township's totals with their origins, for the county's sheet and its papers."""
+    """Return (total, where it came from) for each statistic, by township id and then by code."""
     here = towns.exclude(pk__in=reported.away) if reported.away else towns
     known, each = KnownTotals(here, period), count_each(here, period, reported.to_count(figures))
     own = {town: known.of_town(town, counts) for town, counts in each.items()}
     return {
-        town: {one.code: reported.total(town, one, own.get(town, {})) for one in figures}
+        town: {figure.code: reported.total(town, figure, own.get(town, {})) for figure in figures}
         for town in (*own, *reported.away)
     }
 
@@ -115,14 +120,14 @@ def totals_of(place: Township | County, period: Period, figures: Sequence[Figure
 
 
 def assess_counts(counts: Counts, place: Township | County, period: Period) -> Counts:
-    """Turn the result of `counts_of` into totals."""
+    """Return the result of `counts_of` with confirmed totals applied and certainty marked."""
     if isinstance(place, Township):
         return as_totals(counts, place, period)
     return {code: assess(counted) for code, counted in counts.items()}
 
 
 def chip_counts_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
-    """Return the values for a paper's linked numbers: a confirmed total, or else the count."""
+    """Return the values for a paper's live numbers: a confirmed total, or else the count."""
     counts = counts_of(place, period, figures)
     if isinstance(place, Township):
         return counts | confirmed_in(as_totals(counts, place, period))
@@ -171,7 +176,7 @@ def _is_expected(total: FigureResult, town: Township) -> bool:
 
 
 def _named_gaps(by_town: Mapping[Township, FigureResult]) -> tuple[Gap, ...]:
-    """Return the gaps of the sum, with the names of the townships that make it a lower bound."""
+    """Return why a county's sum is incomplete, naming the townships that make it a lower bound."""
     gaps = gaps_of_sum([*by_town.values()], of_towns=True)
     if gaps != (PARTLY_RECORDED,):
         return tuple(Gap(gap.cause, "各乡镇都还没有报") for gap in gaps)

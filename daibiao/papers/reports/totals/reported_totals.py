@@ -1,7 +1,7 @@
-"""What a county is told of its townships, and which number stands where it has several.
+"""Choose a township's total when the county has it from several sources.
 
-A township's answer to a request stands first, then what its records or its file give in full.
-What the county's officer stated fills the rest.
+The township's reply to a request comes first, then a complete count from its records or its file.
+What the county's officer typed in fills the rest.
 """
 
 from collections.abc import Iterable, Mapping
@@ -45,8 +45,12 @@ class ReportedTotals:
         """Return the figures, with the parts of each rate if one of those may be replaced."""
         wanted = {figure.code: figure for figure in figures}
         if self.answered or self.stated or self.returned:
-            parts = [code for one in wanted.values() for code in (one.numerator, one.denominator)]
-            wanted |= {one.code: one for one in map(figure_of, filter(None, parts)) if one}
+            parts = [
+                code
+                for figure in wanted.values()
+                for code in (figure.numerator, figure.denominator)
+            ]
+            wanted |= {part.code: part for part in map(figure_of, filter(None, parts)) if part}
         return [*wanted.values()]
 
     def total(self, town: int, figure: Figure, own: TownCounts) -> tuple[FigureResult, TotalOrigin]:
@@ -83,9 +87,9 @@ class ReportedTotals:
         compute = figure.from_two.compute if figure.from_two else rate
         origins = [origin for _, origin in parts]
         origin = next(
-            one
-            for one in (TotalOrigin.STATED, TotalOrigin.SENT, TotalOrigin.COUNTED)
-            if one in origins
+            candidate
+            for candidate in (TotalOrigin.STATED, TotalOrigin.SENT, TotalOrigin.COUNTED)
+            if candidate in origins
         )
         return FigureResult(figure, compute(above, below), 0, above, below), origin
 

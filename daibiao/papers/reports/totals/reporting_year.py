@@ -1,4 +1,4 @@
-"""The year being reported on, which in the first months is not the year being entered."""
+"""Decide which year reports are on; in a year's first months that is often the previous year."""
 
 from collections import Counter
 from collections.abc import Collection

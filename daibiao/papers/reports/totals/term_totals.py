@@ -1,4 +1,4 @@
-"""Complete a total over several years: add the years that were stated, and name those it lacks.
+"""Complete a total over several years: add the typed-in years, and name the missing ones.
 
 Most offices have ledgers for the last year or two of a term. A year without a row was not
 recorded, so it is no 0. The clerk types that year's total once, from that year's report.
@@ -34,7 +34,7 @@ NOTHING_ELSE = "days.complete"
 
 @dataclass(frozen=True)
 class YearOfTotal:
-    """A year that a total lacks, or for which the clerk has `stated` it."""
+    """One year of a multi-year total that is missing, or that the clerk typed in (`stated`)."""
 
     days: Period
     stated: Number | None = None
@@ -53,10 +53,10 @@ def years_in(period: Period) -> list[Period]:
 
 
 def statement_of(town: int, code: str, days: Period) -> StatedFact:
-    """Return an unsaved `StatedFact` to hold a figure's typed total for these days of one year.
+    """Return an unsaved `StatedFact` to hold a statistic's typed total for days of one year.
 
-    Days that cover most of a year count as the year, whose report gives the number. A figure of the
-    catalogue is then that year's typed total, which the year's papers and pages use too.
+    Days that cover most of a year count as the year, whose report gives the number. For a built-in
+    statistic the row is then that year's typed total, which the year's papers and pages use too.
     """
     year = Period.year(days.first.year)
     days = year if days.is_about_as_long_as(year) else days
@@ -67,7 +67,7 @@ def statement_of(town: int, code: str, days: Period) -> StatedFact:
 
 
 def adds_up_by_year(figure: Figure) -> bool:
-    """Whether a figure's yearly totals can be summed; stocks and distinct persons cannot."""
+    """Whether a figure's yearly totals can be summed; point-in-time and distinct counts cannot."""
     return figure.kind is Kind.FLOW and figure.measure.how is not Aggregation.DISTINCT
 
 
@@ -80,16 +80,16 @@ class TermTotals:
         self._counts: dict[tuple[str, Period], dict[int, Number]] = {}
 
     def total(self, town: int, counted: FigureResult) -> FigureResult:
-        """Return the assessed total, with its stated years in it and its missing years as a gap."""
+        """Return a multi-year total with typed-in years added and missing years noted as a gap."""
         figure = counted.figure
         is_rate = figure.kind is Kind.RATE
         codes = (figure.numerator, figure.denominator) if is_rate else (figure.code,)
         parts = [*map(require_figure, codes)] if is_rate else [figure]
-        years = [one for part in parts for one in self.years_of(town, part)]
+        years = [year for part in parts for year in self.years_of(town, part)]
         if not years:
             return assess(counted)
-        missing = sorted({one.year for one in years if one.stated is None})
-        stated = sorted({one.year for one in years if one.stated is not None})
+        missing = sorted({year.year for year in years if year.stated is None})
+        stated = sorted({year.year for year in years if year.stated is not None})
         dated = {source for part in parts for source in _dated_sources(part)}
         gaps = tuple(
             gap
@@ -113,16 +113,18 @@ class TermTotals:
             if not (may_count_in(figure.code, days) and _reaches_into(figure, days)):
                 continue
             stated = self._stated(town, figure, days)
-            if stated is not None or not all(self._is_kept(town, one, days) for one in sources):
+            if stated is not None or not all(
+                self._is_kept(town, source, days) for source in sources
+            ):
                 years.append(YearOfTotal(days, stated))
         return years
 
     def _added(self, town: int, figure: Figure) -> Number:
         """Return by how much the typed-in totals of single years exceed the counts of records."""
         return sum_values(
-            Decimal(one.stated) - Decimal(self._count(town, figure, one.days))
-            for one in self.years_of(town, figure)
-            if one.stated is not None
+            Decimal(year.stated) - Decimal(self._count(town, figure, year.days))
+            for year in self.years_of(town, figure)
+            if year.stated is not None
         )
 
     def _stated(self, town: int, figure: Figure, days: Period) -> Number | None:
@@ -141,7 +143,9 @@ class TermTotals:
             self._recorded[source] = {*by_year.distinct()}
         year = days.first.year
         is_short_end = days.last == self._period.last and days.last - days.first < HALF_A_YEAR
-        has_rows = any((town, one) in self._recorded[source] for one in {year, year - is_short_end})
+        has_rows = any(
+            (town, near_year) in self._recorded[source] for near_year in {year, year - is_short_end}
+        )
         has_rows = has_rows or (town, days.first, days.last) in self._complete_days
         return has_rows and not self._has_fewer_rows_than_stated(town, source, days)
 
@@ -152,7 +156,7 @@ class TermTotals:
 
     def _has_fewer_rows_than_stated(self, town: int, source: Source, days: Period) -> bool:
         codes = {code for _, code, year, *_ in self._statements if year == days.first.year}
-        figures = (one for one in map(require_figure, codes) if one.source is source)
+        figures = (figure for figure in map(require_figure, codes) if figure.source is source)
         return any(
             (self._stated(town, figure, days) or 0) > self._count(town, figure, days)
             for figure in figures
@@ -173,16 +177,16 @@ class TermTotals:
             township__in=self._towns, year__range=years, is_half_year=False
         )
         return {
-            (one.township_id, one.code, one.year, one.first, one.last): normalize_number(
-                Decimal(one.value)
+            (fact.township_id, fact.code, fact.year, fact.first, fact.last): normalize_number(
+                Decimal(fact.value)
             )
-            for one in stated
-            if figure_of(one.code)
+            for fact in stated
+            if figure_of(fact.code)
         }
 
 
 def _reaches_into(figure: Figure, days: Period) -> bool:
-    """Whether the figure counts some of these days; one of 2025年 or 去年以来 may not."""
+    """Whether a figure's time filter, such as "since last year", includes any of these days."""
     filters = () if is_query(figure.code) else filters_of(figure.code)
     return all(reaches_into(one.value, days) for one in filters if one.column == TIME)
 
@@ -193,7 +197,11 @@ def _dated_sources(figure: Figure) -> list[Source]:
         return []
     gaps = (need.gap for need in figure.needs.required if need.gap.cause is Cause.NO_RECORDS)
     sources = dict.fromkeys(gap.source for gap in gaps)
-    return [one for one in sources if one and one.register and one.register.day and one.day]
+    return [
+        source
+        for source in sources
+        if source and source.register and source.register.day and source.day
+    ]
 
 
 def _with_added(counted: FigureResult, added: list[Number]) -> FigureResult:

@@ -1,4 +1,4 @@
-"""Find the gaps that an unfinished import leaves in a figure."""
+"""Find the statistics that are incomplete because imported rows still await the clerk's answer."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -28,9 +28,9 @@ def unwritten_gaps(
         period = period.a_year_earlier
     slugs = {*_registers_of(figure)}
     rows = Counter[tuple[str, bool]]()
-    for one in waiting:
-        if one.register in slugs and _counts_in(period, one, figure):
-            rows[one.register, one.written] += one.rows
+    for batch in waiting:
+        if batch.register in slugs and _counts_in(period, batch, figure):
+            rows[batch.register, batch.written] += batch.rows
     is_remainder = any(need.gap.may_overstate for need in figure.needs.required)
     return tuple(
         Gap(Cause.UNWRITTEN, _reason(slug, number, is_written=written), is_remainder)

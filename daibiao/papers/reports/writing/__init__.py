@@ -1,4 +1,5 @@
-"""Write a paper from the facts: by sentence patterns, or as a fact sheet for a model.
+"""Write a paper from the records by sentence patterns, or list its facts for a chat model.
 
-`sentences/` words them and `outlines/` arranges the paper. `sheet/` lists them for a model.
+`sentences/` writes the sentences, `outlines/` arranges them, and `sheet/` prepares the request to a
+chat model.
 """

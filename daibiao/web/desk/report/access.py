@@ -38,7 +38,7 @@ def get_desk_and_report(
 ) -> tuple[Desk, Report]:
     """Return the desk, switched to the report's town, and the report as the user may see it.
 
-    A draft's linked values are updated from the current records; only a POST saves that update.
+    A draft's live values are updated from the current records; only a POST saves that update.
     Raises NotLoggedIn, PermissionDenied, Http404.
     """
     desk, report = _find_report(request, key)
@@ -111,7 +111,7 @@ def readable_text(desk: Desk, report: Report, paragraphs: list[dict[str, Any]]) 
 def get_writable_report(
     request: HttpRequest, key: int, *, with_records: bool = False
 ) -> tuple[Desk, Report]:
-    """`get_desk_and_report` for a page that only the report's writers may open."""
+    """Return the desk and the report; raises PermissionDenied unless the user may edit it."""
     desk, report = get_desk_and_report(request, key, with_records=with_records)
     require_writer(desk, report)
     return desk, report

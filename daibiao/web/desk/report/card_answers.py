@@ -1,4 +1,4 @@
-"""The answers in a card while words are typed into its box."""
+"""Search the records for words typed into the editor's popup card, and offer the matches."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -81,7 +81,9 @@ def _value_card(words: str, row: ValueRow, review: PaperReview, report: Report) 
     missing = answers.uncounted[:1] if answers.lacks_likeliest else []
     lines = [f"{total.figure.name}：{total.note or '台账里数不出来'}" for total in missing]
     exact = [_choose(offer, row, report) for offer in answers.offers]
-    so_far = [one for total in answers.uncounted for one in lower_bound_actions(total, row, report)]
+    so_far = [
+        action for total in answers.uncounted for action in lower_bound_actions(total, row, report)
+    ]
     actions = [*so_far, *exact] if missing else [*exact, *so_far]
     links = [link for total in missing for link in waiting_rows_link(total)]
     as_typed = CardAction(f"照写“{words}”", "type", {"span": row.span, "words": words})
@@ -93,7 +95,7 @@ def _is_a_value(words: str, row: ValueRow) -> bool:
     if row.place and row.place.mention.amount is None:
         written = read_text(words)
         return bool(written.days) and not written.rest
-    is_amount = any((one.start, one.end) == (0, len(words)) for one in find_amounts(words))
+    is_amount = any((amount.start, amount.end) == (0, len(words)) for amount in find_amounts(words))
     return not words or is_amount or bool(_NUMBER.fullmatch(normalize("NFKC", words)))
 
 
@@ -130,7 +132,7 @@ def waiting_rows_link(total: FigureResult) -> Iterator[CardAction]:
 
 
 def rows_url(code: str, report: Report) -> str:
-    """Return the URL that lists the rows a figure counts in this report; "" for other keys."""
+    """Return the URL that lists the rows a statistic counts in this report; "" for other keys."""
     query = {"report": report.pk, "rows": 1}
     return reverse("evidence", args=[code], query=query) if figure_of(code) else ""
 
@@ -149,7 +151,7 @@ def _column_card(words: str, shown: ShownList, column: int, facts: ReportFacts) 
     links = [*dict.fromkeys((*exact, *best, *named))][:MAX_COLUMN_ANSWERS]
     fields: Fields = {"index": shown.index, "change": "link", "column": column}
     actions = [
-        CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
-        for one in (shown.offer(link, column) for link in links)
+        CardAction(offer.name, "list", {**fields, "value": offer.link}, "、".join(offer.samples))
+        for offer in (shown.offer(link, column) for link in links)
     ]
     return PlaceCard(words, actions=actions, asks=True)

@@ -1,4 +1,4 @@
-"""What the card under a place shows."""
+"""The data of the editor's popup card, shown under a blank, number or finding in the text."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -51,6 +51,6 @@ class PlaceCard:
 
     @property
     def options(self) -> list[tuple[str, CardAction, bool]]:
-        """All actions, each with the id of its form and whether it is minor."""
+        """All buttons, each as (id of its HTML form, action, whether it is in the footer)."""
         actions = enumerate([*self.actions, *self.minor])
         return [(f"place-{n}", action, n >= len(self.actions)) for n, action in actions]

@@ -1,4 +1,4 @@
-"""选事例: the clerk keeps a few matters for a report, and gives each its words."""
+"""The page (选事例) on which the clerk picks the records to cite as examples, and words each."""
 
 from typing import Any
 
@@ -46,7 +46,7 @@ STANDINGS = {
 
 
 class PageForm(forms.Form):
-    """`shown` are the keys of the example cases listed; `preview` asks for one case's hints."""
+    """The example picker's state: keys of the records `shown`, and one to `preview` hints for."""
 
     shown = ListField(forms.CharField(max_length=40), required=False)
     preview = forms.CharField(max_length=40, required=False)

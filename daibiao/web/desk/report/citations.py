@@ -1,4 +1,4 @@
-"""The records behind a quoted name, date or number."""
+"""Build the template context that shows the records behind a quoted name, date or number."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -41,7 +41,7 @@ def _listed_records(desk: Desk, report: Report, code: str) -> Iterator[dict[str,
     facts = recent_facts(ReportScope.of_report(report))
     with suppress(Refused):
         for shown in lists_of(report, desk.author):
-            for record in (one for one in shown.records if row_code(one.key) == code):
+            for record in (listed for listed in shown.records if row_code(listed.key) == code):
                 page = _record_url(shown.listed.slug, record.row.pk, facts)
                 yield {"name": shown.listed.name, "page": page}
 

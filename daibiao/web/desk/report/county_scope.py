@@ -1,4 +1,4 @@
-"""County reports in the report editor, counted over the registers of all the county's towns."""
+"""Open a county's report in the editor, and break its statistics down by township."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, fields
@@ -55,7 +55,7 @@ def get_county_desk(desk: Desk, report: Report) -> CountyDesk:
 
 @dataclass(frozen=True)
 class TownValue:
-    """One township's share of a county figure; `page` is the figure's URL for that township."""
+    """One township's share of a county statistic; `page` is its URL for that township."""
 
     name: str
     value: Value

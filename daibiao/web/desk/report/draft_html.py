@@ -1,6 +1,6 @@
-"""Render a report draft as HTML, with its figures linked to their evidence.
+"""Render a report draft as HTML, with each live value linked to the page of its evidence.
 
-The same words as on the exported paper; every one of them is escaped here.
+The words are those of the exported paper, and all are escaped here.
 """
 
 from bisect import bisect_left
@@ -103,7 +103,7 @@ class _Writer:
         return f"<{tag} {attributes}{css}>{self._render_chips(at, at + length)}</{tag}>"
 
     def _row(self, number: int, spans: Mapping[int, Cell]) -> str:
-        """Render a table row. `spans` has its cells by column, without the covered places."""
+        """Render a table row; `spans` has its cells by column, except those merged into another."""
         at, cells = self.draft.starts[number], []
         kind, parts = self.draft.paragraphs[number].kind, self.draft.paragraphs[number].text
         for column, words in enumerate(parts.split("\t")):
@@ -162,7 +162,7 @@ class _Writer:
 
 
 def chip_label(code: str) -> str:
-    """Return the label of a linked value in a draft: its figure's name, or its record's kind."""
+    """Return the label of a live value in a draft: its statistic's name, or its record's kind."""
     if citation := valid_citation(code):
         return KINDS[citation.kind].label
     if is_of_table(code):
@@ -190,7 +190,7 @@ def _rows_of(paragraph: Paragraph) -> str:
 
 
 def evidence_url_builder(report: Report) -> Address:
-    """Return a function that gives the evidence page's URL for a linked value in the report."""
+    """Return a function that gives the evidence page's URL for a live value in the report."""
 
     def address(placed: PlacedChip) -> str:
         query = urlencode({"report": report.pk, "start": placed.start})
@@ -200,7 +200,7 @@ def evidence_url_builder(report: Report) -> Address:
 
 
 def render_draft(report: Report, draft: Draft, address: Address) -> SafeString:
-    """Render a report's draft as HTML; `address` gives the URL for each linked value."""
+    """Render a report's draft as HTML; `address` gives the URL for each live value."""
     return mark_safe(_Writer(report, draft, address, {}, "p").html())  # noqa: S308 - escaped above
 
 
@@ -209,6 +209,6 @@ def render_copy(
 ) -> SafeString:
     """Render a signed edition or a copy as HTML for a dialog.
 
-    `now` has, by code, the current text of each linked value that the records have changed.
+    `now` has, by code, the current text of each live value that the records have changed.
     """
     return mark_safe(_Writer(report, draft, address, now, "copy").html())  # noqa: S308 - as above

@@ -29,13 +29,13 @@ def hidden_number(*, required: bool = True) -> forms.IntegerField:
 
 
 class AnchorForm(forms.Form):
-    """`at` is the place on the page to which a browser without scripts returns."""
+    """The anchor (`at`) of the paragraph to return to after a post without JavaScript."""
 
     at = forms.RegexField(r"^p[0-9]+\Z", widget=forms.HiddenInput)
 
 
 class VersionForm(forms.Form):
-    """`version` is that of the text which the person saw."""
+    """Base form with the `version` of the report that the user saw, to detect stale edits."""
 
     version = hidden_number()
 
@@ -63,7 +63,7 @@ class NotesForm(forms.Form):
 
 
 class FixesForm(VersionForm, NotesForm):
-    """Several findings, whose corrections are made at once."""
+    """Applies the corrections of several proofreading findings at once."""
 
 
 class SpanForm(VersionForm):
@@ -76,7 +76,7 @@ class SpanForm(VersionForm):
 
 
 class FigureForm(SpanForm):
-    """Links a text span to a figure, filtered by fields such as `only.village` unless `whole`."""
+    """Makes a text span show a statistic, filtered by fields like `only.village` unless `whole`."""
 
     code = forms.CharField(
         label="指标", widget=forms.HiddenInput, error_messages={"required": "请从列表里选一个。"}
@@ -104,7 +104,7 @@ class FigureForm(SpanForm):
 
 
 class ParagraphDecisionForm(VersionForm):
-    """A decision on the paragraph at `index`, or without it on the whole report."""
+    """A `decision`, such as accept or remove, on the paragraph at `index` or the whole report."""
 
     decision = forms.ChoiceField(choices=[(key, key) for key in ACTIONS], widget=forms.HiddenInput)
     index = forms.IntegerField(min_value=-1, required=False, widget=forms.HiddenInput)

@@ -1,4 +1,4 @@
-"""The one address of a paper's one-press edits, and the form and function of each verb."""
+"""Dispatch the editor's one-click edits: map each verb in the URL to its form and handler."""
 
 from collections.abc import Callable
 from typing import Any

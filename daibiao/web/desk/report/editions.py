@@ -85,7 +85,7 @@ MAX_ROWS_SHOWN = 200
 
 
 class PublishEditionForm(forms.Form):
-    """`do` is the pressed button; without one the edition is published."""
+    """Publishes a signed edition, or withdraws it if the button `do` is "back"."""
 
     do = forms.ChoiceField(choices=[("back", "撤回")], required=False, widget=forms.HiddenInput)
 
@@ -144,7 +144,11 @@ def _findings_for(desk: Desk, edition: Edition) -> list[dict[str, str]]:
         return list(edition.findings)
     notes = document_of(edition.report).notes
     remarks = [note.text for note in notes if note.kind == NoteKind.COMMENT]
-    return [one for one in edition.findings if not any(text in one["message"] for text in remarks)]
+    return [
+        finding
+        for finding in edition.findings
+        if not any(text in finding["message"] for text in remarks)
+    ]
 
 
 def _signed_facts(edition: Edition) -> list[tuple[str, list[ShownFact]]]:
@@ -198,7 +202,7 @@ def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> SafeString:
 
 @require_safe
 def show_frozen_figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpResponse:
-    """Show a frozen figure's rows, and those added, removed or corrected since."""
+    """Show the rows that a statistic counted at signing, and those changed since."""
     desk, row = get_edition(request, report, edition)
     signed = {
         p.chip.code: p.chip.text for p in readable_text(desk, row.report, row.paragraphs).chips

@@ -22,7 +22,7 @@ def wants_json(request: HttpRequest) -> bool:
 
 
 def build_editor_payload(report: Report) -> dict[str, Any]:
-    """Return the editor's JSON: the report's version, name, document and linked values' labels."""
+    """Return the editor's JSON: the report's version, name, document and live values' labels."""
     document = document_of(report)
     has_table = any(paragraph.kind == "row" for paragraph in document.draft.paragraphs)
     codes = dict.fromkeys(placed.chip.code for placed in document.draft.chips)

@@ -1,4 +1,4 @@
-"""The evidence panel of a figure: definition, rows, filters, recount and alternatives."""
+"""The panel that shows how a statistic is counted: definition, rows, filters and alternatives."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -73,7 +73,7 @@ MAX_ROWS_TO_RECOUNT = 5_000
 
 @dataclass(frozen=True)
 class PartChoice:
-    """One value of a filter on a figure; `number` is the filtered figure, or None for a rate."""
+    """One value of a filter on a statistic; `number` is the filtered count, or None for a rate."""
 
     value: str
     label: str
@@ -174,7 +174,7 @@ class MonthBar:
 
 @require_safe
 def show_evidence(request: HttpRequest, code: str) -> HttpResponse:
-    """Show how a figure is counted, for the report's period or else the desk's.
+    """Show how a statistic is counted, for the report's period or else the desk's.
 
     htmx gets only the side panel. With `?rows` only the first counted rows are shown, for a
     suggested value that is not in the text yet.
@@ -292,7 +292,7 @@ def _numeric_value(counted: FigureResult) -> Number:
 def _chip_context(
     request: HttpRequest, desk: Desk, report: Report, counted: FigureResult
 ) -> dict[str, object]:
-    """Return the context for a clicked linked value: its filters and alternative figures."""
+    """Return the context for a clicked live number: its filters and alternative statistics."""
     draft, town = draft_of_report(report), report.township
     figure = counted.figure
     placed, period = _clicked_chip(request, draft, figure.code), period_of(report)
@@ -329,7 +329,7 @@ def _binding_at(text: str, start: int, scope: ReportScope) -> NumberBinding | No
 
 
 def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> PlacedChip | None:
-    """Return the linked value at offset `?start=`, or at index `?n=` while editing; else None."""
+    """Return the live value at offset `?start=`, or at index `?n=` while editing; else None."""
     start, nth = parse_number(request.GET.get("start", "")), parse_number(request.GET.get("n", ""))
     candidates = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
     return next((p for p in candidates if p.chip.code == code), None)
@@ -338,7 +338,7 @@ def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> PlacedChip |
 def _alternative_figures(
     binding: NumberBinding | None, code: str, remembered: Iterable[str]
 ) -> list[Figure]:
-    """Return the figures that could replace the linked figure `code`, the likeliest first.
+    """Return the statistics that could replace the one with this `code`, the likeliest first.
 
     Those without filters of their own get the filters of `code`.
     """

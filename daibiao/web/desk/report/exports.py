@@ -1,4 +1,4 @@
-"""Export a report. Unresolved places are listed first, and stay marked in the file."""
+"""Export a report as a file, after warning of unfilled blanks, which stay highlighted in it."""
 
 import re
 from http import HTTPStatus
@@ -62,11 +62,11 @@ _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def export_report(request: HttpRequest, report: int, ending: str) -> HttpResponseBase:
-    """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记.
+    """Download the report; `?copy=public` masks names and numbers and omits the letterhead.
 
     A report that began as a Word file is exported in that file unless `?layout=standard`.
-    `?copy=commented` adds a comment at each unresolved spot. A ZIP has a copy for each deputy or
-    other subject. A POST says which possible names to mask in the public copy.
+    `?copy=commented` adds a comment at each unresolved spot. A ZIP has a copy for each deputy,
+    group or home. A POST says which possible names to mask in the public copy.
     """
     is_public = request.GET.get("copy") == "public"
     if request.method == "POST" and not is_public:
@@ -149,7 +149,7 @@ def _export_text(request: HttpRequest, desk: Desk, row: Report, ending: str) -> 
                 return own_file_response(request, row, own, row.name)
         except Refused as error:
             return offer_standard_layout(request, desk, row, error)
-    paper = _typeset(row, draft, marked, [*((one.start, one.end) for one in places), *wrong])
+    paper = _typeset(row, draft, marked, [*((place.start, place.end) for place in places), *wrong])
     try:
         data = WRITERS[f".{ending}"](paper)
     except PdfUnavailable as error:
@@ -192,7 +192,7 @@ def wants_standard_layout(request: HttpRequest) -> bool:
 def own_file_response(
     request: HttpRequest, report: Report, content: bytes, name: str, edition: str = ""
 ) -> HttpResponse:
-    """Return a download of the filled Word or Excel upload. Raises NotForThisReader."""
+    """Return a download of the filled-in Word or Excel upload. Raises NotForThisReader."""
     require_readable(content, current_reader())
     ending = WORKBOOK if is_workbook(content) else "docx"
     if ending != WORKBOOK:
@@ -217,14 +217,18 @@ def _differing_values(report: Report) -> list[TodoItem]:
     return [
         item
         for item in errors
-        if item.row or item.chip or any(one.finding.kind == WRONG_TOTAL for one in item.remarks)
+        if item.row
+        or item.chip
+        or any(remark.finding.kind == WRONG_TOTAL for remark in item.remarks)
     ]
 
 
 def _unsettled(report: Report) -> list[tuple[int, int]]:
     """Return the text spans of sentences with open problems and of unconfirmed example cases."""
     review = review_of(report)
-    spans = [(one.start, one.end) for one, _ in review.unsettled if one.problems]
+    spans = [
+        (sentence.start, sentence.end) for sentence, _ in review.unsettled if sentence.problems
+    ]
     return spans + [(case.sentence.start, case.sentence.end) for case in review.unseen_cases]
 
 

@@ -1,4 +1,4 @@
-"""请大模型起草: show what will leave the office, send it, and take the answer in."""
+"""The dialog (请大模型起草) that previews and sends a drafting request, and takes the reply."""
 
 import re
 from collections.abc import Callable
@@ -170,7 +170,7 @@ def _save(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, Any]
 def _sheet_as_shown(
     report: Report, sent: dict[str, Any]
 ) -> tuple[CurrentFactSheet, list[OfferedFact]]:
-    """Return the report's fact sheet for the chat model, and the facts that it can include.
+    """Return the report's list of facts for the chat model, and the candidates for that list.
 
     Raises Refused if the request has changed since the page showed it.
     """
@@ -188,7 +188,7 @@ def _save_whole_form(
     sheet: CurrentFactSheet,
     offers: list[OfferedFact],
 ) -> None:
-    parts = (one.partition(":") for one in sent["part"])
+    parts = (choice.partition(":") for choice in sent["part"])
     choices = RequestChoices(
         line=sent["about"],
         requirement=sent["requirement"],
@@ -268,7 +268,7 @@ def _answer(request: HttpRequest, desk: Desk, report: Report, sent: dict[str, An
     if is_as_drafted(report) and _is_whole(report, lines, comparison):
         paper = adopt_answer(report=report, version=version, text=text, model=model, by=by)
         remarks = [
-            *(f"像是大模型对您说的话，没有写入：{one}" for one in paper.left_out),
+            *(f"像是大模型对您说的话，没有写入：{line}" for line in paper.left_out),
             *paper.remarks,
         ]
     else:
@@ -349,8 +349,8 @@ def _sheet_context(sheet: CurrentFactSheet, desk: Desk, form: FactSheetForm) -> 
             ListedFact(offer, numbers.get(offer.fact.key), leaving.text_of(offer.fact))
             for offer in of_section
         ]
-        taken = [one for one in listed if one.number]
-        sections.append((name, taken, [one for one in listed if not one.number]))
+        taken = [fact for fact in listed if fact.number]
+        sections.append((name, taken, [fact for fact in listed if not fact.number]))
     outgoing = sheet.request(offers)
     proposed = sheet.proposed_cases(offers)
     cases = [
@@ -380,7 +380,10 @@ def _texts_context(
     desk: Desk,
     form: FactSheetForm,
 ) -> dict[str, Any]:
-    """Return the context of the texts to send and their possible names, as posted if rejected."""
+    """Return the template context for the news items and past report to send, with their names.
+
+    After a rejected post, the checkboxes stay as they were posted.
+    """
     book, past = sheet.book, sheet.past_report
     words = list_words(sheet, offers, items, desk.author)
     is_past_unread = past is not None and "is_ticked" not in sheet.stored.past_report

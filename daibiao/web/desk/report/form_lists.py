@@ -1,4 +1,4 @@
-"""The lists of a form in the pane: what a row is and what each column holds, and their presses."""
+"""Show and change how a form's tables are filled from records: their rows, columns and order."""
 
 from django import forms
 from django.http import HttpRequest, HttpResponse
@@ -25,7 +25,10 @@ DONE = {
 
 
 class ListChangeForm(VersionForm):
-    """A `change` of the list at `index`. `value` is a link, a condition or a register."""
+    """A `change` to the table of records at `index` in a report.
+
+    `value` is what a column is to show, a condition, a sort order or a register.
+    """
 
     index = hidden_number()
     change = forms.ChoiceField(choices=[(key, key) for key in DONE], widget=forms.HiddenInput)

@@ -71,15 +71,15 @@ REPORT = "report-"
 
 
 class NewReportForm(forms.Form):
-    """The source, subject and period of a new report.
+    """The source and period of a new report, and the deputy or event that it is about, if any.
 
     `source` is an upload or its pasted `text`, a built-in report, a blank page, a saved template's
     id, or an earlier report: report-7. A description in `about`, or a `ready` one, replaces the
     source, and may concern one `subject`, a deputy or an event.
 
     A file or template is filled for `subject` and `span`, or else for those that its text names;
-    its text also decides whether it is filled, renewed or checked. `pattern` is a saved template
-    for a chat model to imitate, whatever the source.
+    its text also decides whether it is filled in, updated from last year or checked. `pattern` is a
+    saved template for a chat model to imitate, whatever the source.
     """
 
     source = forms.ChoiceField(label="从哪里写起")
@@ -151,7 +151,7 @@ class NewReportForm(forms.Form):
         return ScopeChoices.of(self.desk.town, self.desk.year)
 
     def _text_of(self, source: str) -> str:
-        """Return the text of a file or a kept template; nothing for any other source."""
+        """Return the text of the upload or a saved template; "" for any other source."""
         return (
             text_of_template(self.templates[source]) if source in self.templates else self.past.text
         )
@@ -219,7 +219,7 @@ class NewReportForm(forms.Form):
         return choices.span_for("", text)
 
     def _chosen(self, values: dict[str, Any]) -> ReportSpan | None:
-        """Return the chosen span up to the cut-off day, or add an error and return None."""
+        """Return the chosen period up to the cut-off day, or add an error and return None."""
         span = self.spans.get(values.get("span") or OWN)
         first, last, cut_off = values.get("first"), values.get("last"), values.get("cut_off")
         if not (values.get("span") or first or last) and (text := self._text_of(values["source"])):
@@ -321,13 +321,13 @@ class NewReportForm(forms.Form):
         )
 
     def scope_of(self, text: str) -> ReportScope:
-        """Return the chosen subject and period, or else those that the text names."""
+        """Return whom and which period the report covers: as chosen, or else as the text says."""
         period = self.cleaned_data["chosen"].period
         subject = self.scope_choices.subject_for(self.cleaned_data["subject"], text, period)
         return scope_of(self.desk.town, period, subject)
 
     def as_written(self) -> UploadedReport:
-        """Return the upload without reading its gaps as blanks. Raises Refused."""
+        """Return the parsed upload, without treating its gaps as blanks to fill. Raises Refused."""
         return parse_file(self.content, with_blanks=False)
 
     def _to_check(self, start: ReportStart) -> ReportStart:

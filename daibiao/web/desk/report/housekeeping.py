@@ -1,4 +1,4 @@
-"""Rename a town's paper, delete it or a saved template, and bring either back."""
+"""Rename a town's paper, and delete or restore a paper or a saved template."""
 
 from django import forms
 from django.contrib import messages

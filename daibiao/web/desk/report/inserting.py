@@ -1,4 +1,4 @@
-"""Find the figures and sentences that can be inserted into a paper."""
+"""Find the statistics and generated sentences that can be inserted into a paper."""
 
 from contextlib import suppress
 from typing import Any
@@ -24,7 +24,7 @@ from daibiao.web.figure_subjects import SUBJECTS, subject_of
 
 @require_safe
 def find(request: HttpRequest, report: int) -> HttpResponse:
-    """Return as JSON the figures and sentences that match the editor's search box."""
+    """Return as JSON the statistics and sentences that match the editor's search box."""
     _, row = get_desk_and_report(request, report)
     facts = recent_facts(ReportScope.of_report(row))
     matches = []
@@ -62,7 +62,7 @@ def unit_of(figure: Figure) -> str:
 
 
 def figure_choices() -> list[tuple[str, list[tuple[str, str]]]]:
-    """Return all figures as select options grouped by subject."""
+    """Return all statistics as options for a select box, grouped by topic."""
     subjects: dict[str, list[tuple[str, str]]] = {name: [] for name, _, _ in SUBJECTS}
     for figure in FIGURES:
         unit = f"（{unit_of(figure)}）" if unit_of(figure) else ""

@@ -1,4 +1,4 @@
-"""The form of 请大模型复核, and what its dialog shows of the request."""
+"""The form and context of the dialog (请大模型复核) that has a chat model check a report."""
 
 from contextlib import suppress
 from typing import Any
@@ -23,10 +23,10 @@ MAX_KEYS_CHARS = 500_000
 class LinkingForm(forms.Form):
     """A request that a chat model match a report's values to records, and the model's reply.
 
-    `keys` are the questions as they were copied, so a later edit cannot misplace a link. `shown` is
-    the digest of the request that the clerk read. Of the records that were `listed`, those in
-    `fact` are selected. `choose` is the button that rebuilds the request; "all" also selects the
-    `proposed` example cases.
+    `keys` are the questions as they were copied, so a later edit cannot shift a match to another
+    value. `shown` is the digest of the request that the clerk read. Of the records that were
+    `listed`, those in `fact` are selected. `choose` is the button that rebuilds the request; "all"
+    also selects the `proposed` example cases.
     """
 
     send = PresenceField()
@@ -65,7 +65,7 @@ class LinkingForm(forms.Form):
 def linking_context(
     outgoing: LinkRequest | None, town: Township | None, form: LinkingForm
 ) -> dict[str, Any]:
-    """Return what `link_request.html` shows."""
+    """Return the template context that previews a request to match a report's values to records."""
     if outgoing is None:
         return {}
     answer = form["answer"].value() or ""

@@ -1,4 +1,4 @@
-"""报告素材: the yearly questions, numbers and events stated by the clerk, and starred records."""
+"""The page (报告素材) for yearly questions, typed-in totals and events, and starred records."""
 
 from typing import Any
 
@@ -146,7 +146,7 @@ class StatementsForm(forms.Form):
 
 
 def _scope(request: HttpRequest) -> tuple[Desk, Report | None, ReportScope]:
-    """Return the desk, the `?report=` or None, and the year or half-year to state facts for."""
+    """Return the desk, the `?report=` or None, and the period that typed totals apply to."""
     if "report" not in request.GET:
         desk = get_reporting_desk(request)
         own = ReportScope(desk.town, desk.period)
@@ -207,7 +207,7 @@ def _planned_subjects(report: Report | None) -> list[str]:
 def _ask_beside_paper(
     request: HttpRequest, desk: Desk, report: Report, facts: ReportFacts
 ) -> HttpResponse:
-    """Ask what a report on one record lacks: an event's details, or a deputy's own words."""
+    """Show the dialog for what a report lacks: its event's details, or its deputy's answers."""
     context: dict[str, Any] = {"desk": desk, "report": report, "title": "补充内容"}
     if report.book != DEPUTY:
         entry = get_row(desk, report.book, report.row or 0)

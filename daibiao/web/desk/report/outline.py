@@ -1,4 +1,4 @@
-"""提纲和依据: a paper's headings, the figures behind its sentences, and the findings put aside."""
+"""The panel (提纲和依据) of a paper's headings, supporting statistics and dismissed findings."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -43,7 +43,7 @@ class OutlineLink:
 
 @dataclass(frozen=True)
 class SentenceEvidence:
-    """A sentence with the figures that support it, each as (code, name, number with unit)."""
+    """A sentence with the statistics that support it, each as (code, name, number with unit)."""
 
     paragraph: int
     quote: str
@@ -54,7 +54,7 @@ class SentenceEvidence:
 def show_outline(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = get_desk_and_report(request, report)
     review, kept, may_write = review_of(row), kept_of(row), row.is_written_by(desk.author)
-    dismissed = (one for one in review.kept if one.finding.code != TO_READ and may_write)
+    dismissed = (remark for remark in review.kept if remark.finding.code != TO_READ and may_write)
     context = {
         "desk": desk,
         "report": row,
@@ -70,7 +70,7 @@ def show_outline(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _headings(draft: Draft) -> Iterator[OutlineLink]:
-    """Yield each heading with the number of figures under it, down to the next of any level."""
+    """Yield each heading with the number of live values under it, up to the next heading."""
     headings = [(n, p) for n, p in enumerate(draft.paragraphs) if p.level]
     ends = [*(number for number, _ in headings[1:]), len(draft.paragraphs)]
     for (number, paragraph), end in zip(headings, ends, strict=False):
@@ -79,7 +79,7 @@ def _headings(draft: Draft) -> Iterator[OutlineLink]:
 
 
 def group_by_evidence(review: PaperReview) -> dict[SentenceGround, list[SentenceEvidence]]:
-    """Group the draft's sentences by how well the counted figures support them."""
+    """Group the draft's sentences by how well the counted statistics support them."""
     draft = review.draft
     codes = (place.chip.code for place in draft.chips)
     context = load_context(review.facts, review.year, codes, draft.text)
@@ -92,7 +92,9 @@ def group_by_evidence(review: PaperReview) -> dict[SentenceGround, list[Sentence
     ]
     grounded = [*assess_sentences(draft.text, placed, context.values, context.names, backed)]
     groups = {
-        ground: [_line(one, draft, context) for one in grounded if one.ground is ground]
+        ground: [
+            _line(sentence, draft, context) for sentence in grounded if sentence.ground is ground
+        ]
         for ground in SHOWN_GROUNDS
     }
     return {ground: lines for ground, lines in groups.items() if lines}

@@ -1,4 +1,4 @@
-"""The page of a paper, and the dialogs and panels that open on it."""
+"""Render a paper's editor page, and the dialogs and panels that open on it."""
 
 from functools import cache, partial
 from http import HTTPStatus
@@ -99,7 +99,7 @@ def render_part(
 
 
 def _account_context(desk: Desk, report: Report) -> dict[str, Any]:
-    """Return what the page asks about a news report; empty if that is not permitted."""
+    """Return the context for questions on the news item behind a paper; {} if none or forbidden."""
     note = account_of(report)
     if note is None or not (desk.may_write and desk.may_see(PersonalData.WORKBOOK)):
         return {}

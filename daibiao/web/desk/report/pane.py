@@ -1,4 +1,4 @@
-"""The pane beside a paper: what is left to do, and the marks that the editor draws for it."""
+"""The editor's side pane: a paper's to-do list, and the text spans to highlight for it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -193,10 +193,12 @@ def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None
         chosen = [item for item in items if item.has_sure_correction]
     elif kind is TodoKind.BORROWED:
         label, verb = "都确有其事", "ours"
-        chosen = [one for one in items if all(r.finding.code == NOT_RECORDED for r in one.remarks)]
+        chosen = [
+            item for item in items if all(r.finding.code == NOT_RECORDED for r in item.remarks)
+        ]
     elif kind is TodoKind.SENTENCE:
         label, verb = "都属实", "settle"
-        chosen = [one for one in items if one.sentence and one.sentence.lacks_only_source]
+        chosen = [item for item in items if item.sentence and item.sentence.lacks_only_source]
     else:
         return None
     if len(chosen) < len(items):
@@ -208,7 +210,7 @@ def _bulk_action(kind: TodoKind, items: Sequence[TodoItem]) -> CardAction | None
 def _marks(
     report: Report, todos: Sequence[TodoItem], review: PaperReview | None
 ) -> Iterator[dict[str, Any]]:
-    """Yield the spans to highlight: to-do items in order, then with a `table` hints and values."""
+    """Yield the spans to highlight: to-do items, with `review` hints and values, then updates."""
     for item in todos:
         offer = item.row.likely_offer if review and item.row else None
         yield _mark_of(item, item.kind) | {
@@ -219,10 +221,12 @@ def _marks(
     if review:
         yield from (_mark_of(item, "hint") for item in list_hints(review))
         chips = {placed.start: placed.end for placed in review.draft.chips}
-        for row in (one for one in review.rows if not (one.state.needs_clerk or one.is_routine)):
+        for row in (
+            value for value in review.rows if not (value.state.needs_clerk or value.is_routine)
+        ):
             spans = [(row.start, chips.get(row.start, row.end))]
             yield {"key": value_key(row), "kind": row.state, "spans": spans, "start": row.start}
-    moved = {(one["code"], one["paragraph"]) for one in report.moved.get("changes", ())}
+    moved = {(change["code"], change["paragraph"]) for change in report.moved.get("changes", ())}
     for placed in draft_of_report(report).chips if moved else ():
         if (placed.chip.code, placed.paragraph) in moved:
             yield {"kind": "moved", "spans": [(placed.start, placed.end)]}
@@ -244,6 +248,6 @@ def _own_paper(report: Report, draft: Draft) -> dict[str, Any] | None:
     share, kind = source.share_of(prose_of(draft)), kind_of_paper(draft.title, town)
     if share < MOSTLY_BORROWED or not kind:
         return None
-    texts = ((one.pk, text_of_template(one)) for one in templates_of(town).defer(None))
+    texts = ((saved.pk, text_of_template(saved)) for saved in templates_of(town).defer(None))
     template = next((key for key, text in texts if digest_of(text) == source.template), None)
     return {"percent": round(100 * share), "form": BY_SLUG[kind], "template": template}

@@ -1,4 +1,4 @@
-"""The dialog for 写谁 and 统计期间, with the term's first day and its missing years."""
+"""The dialog that sets whom a paper is about and its period, and takes missing years' totals."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -62,7 +62,7 @@ Write = Callable[[dict[str, Any]], None]
 
 @dataclass(frozen=True)
 class ScopeChoices:
-    """The subjects, such as deputies, and the periods that a town's report can be counted for."""
+    """The deputies, groups and so on, and the periods, that a town's report can be about."""
 
     town: Township
     subjects: dict[str, PaperSubject]
@@ -76,17 +76,17 @@ class ScopeChoices:
 
     @classmethod
     def of_report(cls, town: Township, report: Report) -> tuple[ScopeChoices, str]:
-        """Return the choices with the report's own period among them, and that period's key."""
+        """Return the choices with the report's current period among them, and that period's key."""
         choices, own = cls.of(town, report.year), custom_span(report.first, report.last)
-        same = next((one for one in choices.spans.values() if one.period == own.period), own)
+        same = next((span for span in choices.spans.values() if span.period == own.period), own)
         return cls(town, choices.subjects, {same.key: same} | choices.spans), same.key
 
     def span_for(self, key: str, text: str) -> ReportSpan:
-        """Return the chosen span, or without a choice the one that the text names."""
+        """Return the period with this key, or else the one that the text names."""
         return self.spans.get(key) or propose_span(text, [*self.spans.values()])
 
     def subject_for(self, key: str, text: str, period: Period) -> PaperSubject | None:
-        """Return the chosen subject, or without a choice the one that the text names."""
+        """Return whom the paper is about, by `key` or else from the text; None for the town."""
         if key == WHOLE_TOWN:
             return None
         return self.subjects.get(key) or propose_subject(text, self.town, period)
@@ -100,7 +100,7 @@ class PaperScopeForm(VersionForm):
     def __init__(self, *args: Any, choices: ScopeChoices) -> None:
         super().__init__(*args)
         subjects = [(WHOLE_TOWN, str(choices.town))]
-        subjects += ((key, one.label) for key, one in choices.subjects.items())
+        subjects += ((key, subject.label) for key, subject in choices.subjects.items())
         self.fields["subject"] = forms.ChoiceField(label="写谁", choices=subjects)
         offered = [(key, span.name) for key, span in choices.spans.items()]
         self.fields["span"] = forms.ChoiceField(label="统计期间", choices=offered)
@@ -120,7 +120,7 @@ class StatedYearsForm(VersionForm):
     """Inputs for the yearly totals that a multi-year report lacks or has as typed by hand.
 
     The button `complete` names a year that the term of office covers for only a few weeks. It says
-    for all figures that nothing else happened then, or takes that back.
+    for all statistics that nothing else happened then, or takes that back.
     """
 
     complete = hidden_number(required=False)
@@ -131,12 +131,12 @@ class StatedYearsForm(VersionForm):
         self.short_parts = short_parts(report, self.totals)
         self._asked: dict[str, tuple[str, Period]] = {}
         for total in self.totals:
-            for one in total.years:
-                name = f"{one.year} {total.figure.code}"
-                self._asked[name] = total.figure.code, one.days
+            for part in total.years:
+                name = f"{part.year} {total.figure.code}"
+                self._asked[name] = total.figure.code, part.days
                 self.fields[name] = forms.DecimalField(
-                    label=f"{one.year}年{total.figure.name}（{total.figure.unit}）",
-                    initial="" if one.stated is None else format_number(one.stated),
+                    label=f"{part.year}年{total.figure.name}（{total.figure.unit}）",
+                    initial="" if part.stated is None else format_number(part.stated),
                     min_value=0,
                     max_digits=MAX_STATED_DIGITS,
                     decimal_places=2 if total.figure.unit == "元" else 0,
@@ -157,7 +157,7 @@ class StatedYearsForm(VersionForm):
 
     @property
     def stated(self) -> dict[tuple[str, Period], Decimal | None]:
-        """The posted totals by (figure code, period); None clears a total.
+        """The posted totals by (statistic's code, period); None clears a total.
 
         An input that the page did not have is left out, so that it clears nothing.
         """
@@ -193,7 +193,7 @@ def _scope_context(report: Report) -> dict[str, Any]:
         return context
     choices, span = ScopeChoices.of_report(scope.town, report)
     reviewed = reviewed_years(draft_of_report(report).text, scope.year)
-    is_term_missing = reviewed and not any(one.is_term for one in choices.spans.values())
+    is_term_missing = reviewed and not any(choice.is_term for choice in choices.spans.values())
     return context | {
         "scope_choices": choices,
         "chosen_span": span,
@@ -244,7 +244,11 @@ def date_term(request: HttpRequest, report: int) -> HttpResponse:
         term = Term.objects.filter(**own).first() or Term(**own)
         term.began_on = term.began_on or cleaned["began_on"]
         save_term(term=term, by=desk.author)
-        terms = [one for one in ScopeChoices.of(desk.town, row.year).spans.values() if one.is_term]
+        terms = [
+            choice
+            for choice in ScopeChoices.of(desk.town, row.year).spans.values()
+            if choice.is_term
+        ]
         if span := term_to_review(terms, row.year):
             scope = ReportScope(desk.town, span.period, row.book, row.row)
             rescope_report(report=row, version=cleaned["version"], scope=scope, by=desk.author)

@@ -1,4 +1,4 @@
-"""各填一份: the papers that a settled one gives for all of its kind, to look at and download."""
+"""Fill in one copy of a paper for each deputy, group or home (各填一份), to view and download."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -44,7 +44,7 @@ Copies = Sequence[tuple[str, Draft]]  # each with the name of its file
 
 
 class EachForm(forms.Form):
-    """The `kind` of subject, such as deputy, to fill one copy each for; empty for no copies."""
+    """Chooses whether to fill one copy per deputy, group or home (`kind`); empty for no copies."""
 
     kind = forms.TypedChoiceField(
         choices=[(kind, kind.label) for kind in KINDS_WITH_RECORD],

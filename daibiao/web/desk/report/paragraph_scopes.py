@@ -1,4 +1,4 @@
-"""Beside a value in focus: which rows its paragraph counts, and what else its blank can take."""
+"""Show and choose whose records and which months a paragraph counts, and what fills a blank."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -42,7 +42,7 @@ class ShownScope:
 
 @dataclass(frozen=True)
 class LinkSelect:
-    """A select box that chooses the figure or record field for the blanks at `spans`."""
+    """A select box that chooses the statistic or record field for the blanks at `spans`."""
 
     label: str
     spans: Sequence[str]
@@ -51,15 +51,20 @@ class LinkSelect:
 
 
 def value_context(review: PaperReview, row: ValueRow, by: Author) -> dict[str, Any]:
-    """Return what `place.html#paragraph_scope` shows for a value or a blank."""
+    """Return the template context for a value or blank: what its paragraph counts, and choices.
+
+    `place.html#paragraph_scope` shows it.
+    """
     kinds = [paragraph.kind for paragraph in review.draft.paragraphs]
-    blanks = [one for one in review.rows if one.state is ValueState.OPEN and not one.is_marked]
-    likely = ((one, one.likely_offer) for one in blanks if one.paragraph == row.paragraph)
+    blanks = [
+        other for other in review.rows if other.state is ValueState.OPEN and not other.is_marked
+    ]
+    likely = ((blank, blank.likely_offer) for blank in blanks if blank.paragraph == row.paragraph)
     in_table = _table_around(kinds, row.paragraph)
     return {
         "paragraph_scope": ParagraphScopes(review).shown(row),
-        "likely_offers": [(one, offer) for one, offer in likely if offer],
-        "empty_cells": [one.span for one in blanks if one.paragraph in in_table],
+        "likely_offers": [(blank, offer) for blank, offer in likely if offer],
+        "empty_cells": [blank.span for blank in blanks if blank.paragraph in in_table],
         "link_selects": [*_link_selects(review, row, in_table, by)],
     }
 
@@ -69,7 +74,7 @@ class ParagraphScopes:
         self._review, self._paper = review, review.facts.scope
 
     def shown(self, row: ValueRow) -> ShownScope | None:
-        """Return the subject and months that a number's paragraph counts; None if not choosable."""
+        """Return whose records and which months a number's paragraph counts; None if fixed."""
         is_in_table = self._review.reader.draft.paragraphs[row.paragraph].kind in ROWS
         if is_in_table or not (self._subjects and row.place and row.place.mention.amount):
             return None
@@ -86,7 +91,7 @@ class ParagraphScopes:
         )
 
     def chosen(self, subject: str, months: str) -> ParagraphScope:
-        """Return the paragraph scope for the posted subject and months. Raises Refused."""
+        """Return a `ParagraphScope` for the posted deputy or group and months. Raises Refused."""
         if subject not in self._subjects or months not in self._parts:
             raise Refused("请重新选这一段写谁和统计期间。")
         return ParagraphScope(Subject.parse(subject), months)
@@ -96,7 +101,10 @@ class ParagraphScopes:
         town, origin = self._paper.town, self._paper.key_origin
         if town is None or self._paper.is_of_event:
             return {}
-        named = {Subject(one.kind, one.row - origin).value: one.label for one in subjects_of(town)}
+        named = {
+            Subject(subject.kind, subject.row - origin).value: subject.label
+            for subject in subjects_of(town)
+        }
         return {"": str(town)} | named
 
     @cached_property
@@ -124,14 +132,16 @@ def _link_selects(
 ) -> Iterator[LinkSelect]:
     """Yield select boxes for what fills a blank: its table column or row, or the blank alone.
 
-    A single blank gets one only if the record of its deputy or other subject has fields to offer.
+    A single blank gets one only if the record of its deputy, group or home has fields to offer.
     """
     facts = review.facts
     if not (paragraphs or facts.scope.subject):
         return
     linker = BlankLinker(template_of(review), SubjectColumns(facts, by))
     overlapping = (
-        one for one in linker.template.blanks if one.start < row.end and row.start < one.end
+        candidate
+        for candidate in linker.template.blanks
+        if candidate.start < row.end and row.start < candidate.end
     )
     if (blank := next(overlapping, None)) is None:
         return
@@ -145,25 +155,28 @@ def _link_selects(
 def _line_selects(
     review: PaperReview, linker: BlankLinker, blank: TemplateBlank, paragraphs: range
 ) -> Iterator[LinkSelect]:
-    """Yield a select box for a blank's whole column or row, if each cell has another subject."""
+    """Yield a select box that fills a blank's whole table column or row at once.
+
+    Each of those cells must be about a different deputy, group, home or village.
+    """
     draft = review.draft
 
-    def position(one: TemplateBlank) -> tuple[int, int]:
-        index = draft.paragraph_at(one.start)
-        return index, draft.text.count("\t", draft.starts[index], one.start)
+    def position(cell: TemplateBlank) -> tuple[int, int]:
+        index = draft.paragraph_at(cell.start)
+        return index, draft.text.count("\t", draft.starts[index], cell.start)
 
-    positions = {one: position(one) for one in linker.template.cells if linker.owner_of(one)}
+    positions = {cell: position(cell) for cell in linker.template.cells if linker.owner_of(cell)}
     own = position(blank)
     for axis, label in ((1, "整列改用"), (0, "整行改用")):
         line = [
-            one for one, at in positions.items() if at[0] in paragraphs and at[axis] == own[axis]
+            cell for cell, at in positions.items() if at[0] in paragraphs and at[axis] == own[axis]
         ]
-        owners = [linker.owner_of(one) for one in line]
+        owners = [linker.owner_of(cell) for cell in line]
         if len(line) > 1 and len(set(owners)) == len(owners):
-            starts = {one.start for one in line}
+            starts = {cell.start for cell in line}
             offers = (offer for row in review.rows if row.start in starts for offer in row.offers)
-            codes = [one.chip.code for one in line if one.chip]
+            codes = [cell.chip.code for cell in line if cell.chip]
             codes += (operand.key for offer in offers for operand in offer.link.operands[:1])
             choices = [*linker.figure_choices(line, codes), *linker.column_choices(owners[0])]
-            spans = [one.span for one in line]
+            spans = [cell.span for cell in line]
             yield LinkSelect(label, spans, [*choices, (FOR_ONE, "清空，自己填")])

@@ -1,4 +1,4 @@
-"""The choices for one paragraph of a paper, and what the records could still add to it."""
+"""Show the editing options for one paragraph, and the topics that the paper could still add."""
 
 from typing import Any
 
@@ -59,7 +59,7 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
 
 
 def gaps_context(report: Report, review: PaperReview) -> dict[str, Any]:
-    """Return the context of `pane.html#gaps`: the topics and the facts that the report lacks."""
+    """Return the context of `pane.html#gaps`: the sections, topics and records a report lacks."""
     facts = recent_facts(ReportScope.of_report(report))
     draft, scope = review.draft, facts.scope
     # Any other report lacks nearly every subject; writing them all waits until the clerk asks.
@@ -68,7 +68,9 @@ def gaps_context(report: Report, review: PaperReview) -> dict[str, Any]:
     is_yearly = is_built_in and "opening" in BY_SLUG[report.form].subjects
     outdated = outdated_paragraphs(draft, facts)
     planned = [key for old in outdated if old.replacement for key in old.subjects]
-    is_prose = 2 * sum(one.kind in ROWS for one in draft.paragraphs) < len(draft.paragraphs)
+    is_prose = 2 * sum(paragraph.kind in ROWS for paragraph in draft.paragraphs) < len(
+        draft.paragraphs
+    )
     is_own_review = is_prose and not (report.form or report.book)
     unreported = unreported_events(draft, planned, facts) if is_own_review else {}
     return {
@@ -169,7 +171,10 @@ def show_paragraph_choices(request: HttpRequest, report: int) -> HttpResponse:
 def _choices(report: Report, draft: Draft, index: int, viewer: Author) -> dict[str, Any]:
     chosen, facts = draft.paragraphs[index], recent_facts(ReportScope.of_report(report))
     present = subjects_in(draft)
-    old = next((one for one in outdated_paragraphs(draft, facts) if one.index == index), None)
+    old = next(
+        (outdated for outdated in outdated_paragraphs(draft, facts) if outdated.index == index),
+        None,
+    )
     has_topics = old is not None and not old.is_written and facts.scope.town is not None
     common = {
         "mark": fingerprints_of(draft)[index],

@@ -1,4 +1,4 @@
-"""The card under the place in focus: what is known of it, and the actions that settle it."""
+"""Build the editor's popup card for a blank, number or finding: its status and its buttons."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -67,14 +67,14 @@ def show_place(request: HttpRequest, report: int) -> HttpResponse:
     """
     desk, row = get_writable_report(request, report)
     key, review = request.GET.get("at", ""), review_of(row)
-    value = next((one for one in review.rows if value_key(one) == key), None)
+    value = next((candidate for candidate in review.rows if value_key(candidate) == key), None)
     cards, context = CardBuilder(desk, row, review), {"desk": desk, "report": row}
     gone = PlaceCard("这一处已经变了", [str(RowGone())])
     if "words" in request.GET:
         words = request.GET["words"].strip()
         context["card"] = answer_card(words, value, review, row, desk) if value else gone
         return render_part(request, "place_options", context)
-    item = next((one for one in (*todos_of(row), *list_hints(review)) if one.key == key), None)
+    item = next((todo for todo in (*todos_of(row), *list_hints(review)) if todo.key == key), None)
     if value and (card := _list_card(row, value, desk)):
         context["card"] = card
     elif value:
@@ -102,8 +102,8 @@ def _list_card(report: Report, value: ValueRow, desk: Desk) -> PlaceCard | None:
         return PlaceCard("这张表的各行", [f"{shown.doubt}，可以先改条件。", *notes], [fill])
     fields = {"index": shown.index, "change": "link", "column": column.index}
     offers = [
-        CardAction(one.name, "list", {**fields, "value": one.link}, "、".join(one.samples))
-        for one in column.offers
+        CardAction(offer.name, "list", {**fields, "value": offer.link}, "、".join(offer.samples))
+        for offer in column.offers
     ]
     leave = CardAction("这一列不填", "list", {**fields, "value": NOTHING})
     by_hand = CardAction("各行自己填", "list", {**fields, "value": BY_HAND})
@@ -147,7 +147,7 @@ class CardBuilder:
             return self._of_error(card, row, item)
         if item:
             adopt = [
-                CardAction("照台账改", "adopt", _choice(row, one.key)) for one in row.offers[:1]
+                CardAction("照台账改", "adopt", _choice(row, offer.key)) for offer in row.offers[:1]
             ]
             return replace(card, actions=[*adopt, _not_this_number(row)])
         return replace(card, actions=[*self._offers(row)])
@@ -158,7 +158,7 @@ class CardBuilder:
             label = f"改为{row.value.correction}"
             actions.append(CardAction(label, "correct", {"span": row.span}, is_highlighted=True))
         if not item.remarks:
-            minor = [one for one in card.minor if one.fields.get("link") != "none"]
+            minor = [action for action in card.minor if action.fields.get("link") != "none"]
             return replace(card, actions=[*actions, _not_this_number(row)], minor=minor)
         return _with_reason(replace(card, actions=actions), item)
 
@@ -198,23 +198,24 @@ class CardBuilder:
             if blank.start == row.start:
                 labels, notes = (*cell.beside, *cell.above), self.facts.notes.values()
                 yield from (
-                    f"信息稿里写到：{one}" for one in sentences_that_may_answer(labels, notes)
+                    f"信息稿里写到：{sentence}"
+                    for sentence in sentences_that_may_answer(labels, notes)
                 )
 
     def _columns(self, row: ValueRow) -> Iterator[CardAction]:
-        """Yield a button for each field of the report's subject that could fill the blank."""
+        """Yield a button for each field of the report's deputy, group or home that fits a blank."""
         if self.facts.scope.subject is None or row.suggestion or row.offers:
             return
         linker = BlankLinker(template_of(self.review), SubjectColumns(self.facts, self.desk.author))
-        blanks = (one for one in linker.template.blanks if one.span == row.span)
+        blanks = (blank for blank in linker.template.blanks if blank.span == row.span)
         for link, label, value in (
-            one for blank in blanks for one in linker.offered_columns(blank)
+            column for blank in blanks for column in linker.offered_columns(blank)
         ):
             fields = {"span": row.span, "link": link}
             yield CardAction(value, "link", fields, f"登记的{label}", is_highlighted=True)
 
     def _offers(self, row: ValueRow) -> Iterator[CardAction]:
-        """Yield a button for each suggested value; once linked, the original suggestions."""
+        """Yield a button for each value that is suggested for a blank or number in the text."""
         if row.suggestion:
             yield CardAction(row.suggestion, "choose", _choice(row, SUGGESTED), is_highlighted=True)
         likely = None if row.suggestion or row.state is not ValueState.OPEN else row.likely_offer
@@ -256,7 +257,7 @@ class CardBuilder:
             yield from waiting_rows_link(total)
 
     def _unlinking(self, row: ValueRow) -> Iterator[CardAction]:
-        """Yield buttons to undo the clerk's link for a value, or to say that no record has it."""
+        """Yield buttons to undo the clerk's choice of a value's source, or to say it has none."""
         if row.place is None or row.value is None or not row.can_be_linked:
             return
         fields: Fields = {"identity": row.place.sentence.identity, "value": row.place.mention.start}
@@ -279,7 +280,9 @@ class CardBuilder:
 
     def _sentence_url(self, paragraph: int, offset: int) -> str:
         sentences = sentences_of(self.draft)
-        before = sum(one.paragraph == paragraph and one.end <= offset for one in sentences)
+        before = sum(
+            sentence.paragraph == paragraph and sentence.end <= offset for sentence in sentences
+        )
         query = {"index": paragraph, "sentence": before}
         return reverse("report-paragraph", args=[self.report.pk], query=query)
 
@@ -332,13 +335,13 @@ class CardBuilder:
 
     def _of_borrowed(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         rows = borrowed_rows(self.report, self.review)
-        row = next(one for one in rows if item.remarks[0] in one.remarks)
+        row = next(borrowed for borrowed in rows if item.remarks[0] in borrowed.remarks)
         actions = [
-            CardAction(one.label, "instead", {"choice": one.key}, one.words)
-            for one in row.alternatives
+            CardAction(option.label, "instead", {"choice": option.key}, option.words)
+            for option in row.alternatives
         ]
         label = "仍要保留" if row.is_out_of_date else "确有其事，保留"
-        keep = CardAction(label, "ours", {"identity": [one.identity for one in row.remarks]})
+        keep = CardAction(label, "ours", {"identity": [remark.identity for remark in row.remarks]})
         return replace(card, actions=[keep, *actions])
 
     def _of_case(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
@@ -373,7 +376,9 @@ class CardBuilder:
 
     def _of_comment(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         fields = {"identity": item.remarks[0].identity}
-        note = next(one for one in open_remarks(self.report) if one.identity == fields["identity"])
+        note = next(
+            remark for remark in open_remarks(self.report) if remark.identity == fields["identity"]
+        )
         minor = [CardAction("删去", "withdraw", fields)] * is_own_remark(note, self.desk.author)
         actions = [CardAction("已处理", "settle", fields)]
         return replace(card, lines=[f"批注：{item.message}"], actions=actions, minor=minor)
@@ -397,7 +402,7 @@ class CardBuilder:
     def _of_paragraph(self, card: PlaceCard, item: TodoItem) -> PlaceCard:
         """Return the card for a paragraph from last year: replace it, keep it or cut it."""
         outdated = [*outdated_paragraphs(self.draft, self.facts)]
-        old = next((one for one in outdated if one.index == item.paragraph), None)
+        old = next((paragraph for paragraph in outdated if paragraph.index == item.paragraph), None)
         lines = [*card.lines]
         actions = [_decision("保留原文", "keep", item), _decision("删除去年的句子", "cut", item)]
         if old and old.replacement:
@@ -409,7 +414,7 @@ class CardBuilder:
             f"“{lead}”在今年的台账里没有可写的事。" for lead in (old.unmatched if old else ())
         )
         minor = []
-        if count := sum(one.replacement is not None for one in outdated):
+        if count := sum(paragraph.replacement is not None for paragraph in outdated):
             minor.append(
                 CardAction(f"全部换成今年的（{count}段）", "steer", {"decision": "replace"})
             )

@@ -23,7 +23,7 @@ def show_poster(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def serve_poster_preview(request: HttpRequest) -> HttpResponseBase:
-    """Return a PNG preview."""
+    """Return a PNG preview of the town's yearly poster."""
     desk = get_reporting_desk(request)
     try:
         png = preview_poster(build_poster(desk.town, desk.period, site_url(request)))

@@ -1,4 +1,4 @@
-"""The list in which the clerk clears false guesses at names, before a paper goes to the public."""
+"""Let the clerk say which possible names to mask, before a paper goes to the public."""
 
 from django import forms
 

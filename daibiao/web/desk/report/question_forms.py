@@ -1,4 +1,4 @@
-"""The questions that no register answers: the town's five each year, and a deputy's two."""
+"""Forms for what no register records: the town's five yearly questions, and a deputy's two."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -49,7 +49,7 @@ def _ticks(label: str, choices: dict[str, str]) -> forms.MultipleChoiceField:
 
 
 class StatedFactsForm(forms.Form):
-    """Facts stated for a report, each field named by its code; `groups` are (heading, fields)."""
+    """Base form for answers typed for a report, by code; `groups` are (heading, fields)."""
 
     def __init__(self, data: Any, facts: ReportFacts) -> None:
         super().__init__(data, initial={code: fact.value for code, fact in facts.stated.items()})
@@ -85,7 +85,7 @@ class DeputyAnswersForm(StatedFactsForm):
 
 
 class YearQuestionsForm(StatedFactsForm):
-    """The yearly questions for a report: goals, practices, highlights, shortcomings, plans.
+    """The yearly questions for a report: goals, practices, highlights, shortcomings, next year.
 
     The proposed highlights and next year's directions are preselected until the clerk has chosen.
     `present` are the topics of an open speech or briefing, which are preselected instead.
@@ -150,9 +150,9 @@ class YearQuestionsForm(StatedFactsForm):
     def _highlights(self, chosen: list[str]) -> dict[str, str]:
         found = year_plan.candidates(self.facts)
         offered = {
-            one.key: f"{worded(subjects()[one.key].name)}（{'、'.join(one.reasons)}）"
-            for rank, one in enumerate(found)
-            if rank < MAX_HIGHLIGHTS_OFFERED or one.key in chosen
+            topic.key: f"{worded(subjects()[topic.key].name)}（{'、'.join(topic.reasons)}）"
+            for rank, topic in enumerate(found)
+            if rank < MAX_HIGHLIGHTS_OFFERED or topic.key in chosen
         }
         return offered | {key: worded(subjects()[key].name) for key in chosen if key not in offered}
 

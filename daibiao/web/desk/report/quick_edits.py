@@ -47,7 +47,7 @@ def run_quick_edit[EditForm: forms.Form](
     form_class: type[EditForm],
     press: Callable[[EditForm, Report, Author], str],
 ) -> HttpResponse:
-    """Run the action if its form is valid.
+    """Validate a one-click edit's form, apply `press` to the report `key`, and respond.
 
     Return the new text as JSON to the editor, or redirect a plain form back. A plain form with
     invalid typed input is shown again.

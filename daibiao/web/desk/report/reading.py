@@ -1,4 +1,4 @@
-"""审阅: the chairperson's remarks on paragraphs, and the dialog for 送审, 同意 and 退回."""
+"""The chairperson's review (审阅): remarks on paragraphs, and submitting, approving, returning."""
 
 from django import forms
 from django.contrib import messages
@@ -49,7 +49,7 @@ def add_remark(form: RemarkForm, report: Report, by: Author) -> str:
     marks, cleaned = fingerprints_of(draft_of_report(report)), form.cleaned_data
     same = [index for index, mark in enumerate(marks) if mark == cleaned["mark"]]
     read = min(cleaned["index"], len(marks) - 1)
-    index = min(same, key=lambda one: abs(one - read), default=read)
+    index = min(same, key=lambda position: abs(position - read), default=read)
     approval.add_remark(report=report, paragraph=index, words=cleaned["words"], by=by)
     return "意见已记下。"
 

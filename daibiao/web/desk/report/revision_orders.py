@@ -1,4 +1,4 @@
-"""请大模型修改: take the instruction, show what will leave the office, and send it."""
+"""The dialog (请大模型修改) that previews and sends a request to a chat model to revise a paper."""
 
 from typing import Any
 

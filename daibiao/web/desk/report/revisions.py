@@ -1,4 +1,4 @@
-"""上传修改稿: show any text that comes back as changes with their verdicts, and accept them."""
+"""Show an uploaded or pasted revision (上传修改稿) as checked changes; apply the chosen ones."""
 
 from contextlib import suppress
 from dataclasses import dataclass
@@ -64,7 +64,7 @@ class ShownRevision:
 
 
 def part_choices(draft: Draft) -> list[tuple[str, str]]:
-    """Return the value and the label of each part, for a `PartForm`."""
+    """Return (paragraph range, heading) for each section of a draft, as `PartForm` choices."""
     return [
         (f"{part.paragraphs.start}-{part.paragraphs.stop}", "\u3000" * (part.level - 1) + part.name)
         for part in parts_of(draft)
@@ -84,7 +84,10 @@ def show_changes(
     form: IncomingForm,
     comparison: DraftComparison | None = None,
 ) -> HttpResponse:
-    """Render what the form's text or the uploaded file changes, unless the caller has compared."""
+    """Render the changes that the pasted text or uploaded file would make to the report.
+
+    Pass `comparison` if the caller has already compared them.
+    """
     context = {"desk": desk, "report": report, "title": "上传修改稿", "form": form}
     context["parts"] = part_choices(draft_of_report(report))
     if form.is_bound:
@@ -133,11 +136,13 @@ def _preview(report: Report, comparison: DraftComparison) -> dict[str, Any]:
     for revision, sentences in zip(revisions, checked, strict=True):
         index = revision.change.index - revision.change.is_new
         heading = next((part.name for part in reversed(parts) if index in part.paragraphs), "")
-        doubted = [one for one in sentences if one.problems or one.uncompared]
+        doubted = [sentence for sentence in sentences if sentence.problems or sentence.uncompared]
         shown.append(
             ShownRevision(revision, heading, [] if revision.change.is_afterword else doubted)
         )
-    result = apply_revisions(draft, [one for one in revisions if one.change.is_ticked])
+    result = apply_revisions(
+        draft, [revision for revision in revisions if revision.change.is_ticked]
+    )
     missing = missing_parts(report, result)
     return {
         "title": "核对改动",
@@ -163,7 +168,9 @@ def _answered_remarks(report: Report, comparison: DraftComparison) -> list[Margi
     """Return the open remarks that were sent to the chat model and whose paragraph it changed."""
     order = last_order(report)
     changed = {
-        one.index for one in comparison.changes if one.model and one.is_ticked and not one.is_new
+        change.index
+        for change in comparison.changes
+        if change.model and change.is_ticked and not change.is_new
     }
     if order is None or not changed:
         return []

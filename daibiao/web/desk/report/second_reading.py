@@ -1,4 +1,4 @@
-"""请大模型复核: a model links a report's values to facts, and reads its sentences beside them."""
+"""The view (请大模型复核) that has a chat model check a report's values and sentences."""
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse

@@ -1,4 +1,4 @@
-"""The sentences that a person must read before a sign-off, each beside what backs it."""
+"""Prepare the sentences that a person must confirm before signing, each with its evidence."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -29,7 +29,7 @@ UNCOMPARED = "uncompared"  # a style of words, beside the levels of problems
 
 @dataclass(frozen=True)
 class ShownFact:
-    """A fact that supports a sentence; `url` leads to its record, or to its figure's rows.
+    """A line of evidence for a sentence; `url` leads to its record, or to its statistic's rows.
 
     `said` is the report's text that it supports. `is_found`: it was found by search, and nobody
     cited it.
@@ -53,7 +53,7 @@ class ShownFact:
             shared = [len(clause & own) for own in pairs]
             if max(shared) >= MIN_SHARED_PAIRS:
                 chosen.add(shared.index(max(shared)))
-        runs = groupby(enumerate(sentences), key=lambda one: one[0] in chosen)
+        runs = groupby(enumerate(sentences), key=lambda pair: pair[0] in chosen)
         return "".join("".join(s for _, s in run) if is_chosen else "……" for is_chosen, run in runs)
 
 
@@ -80,10 +80,10 @@ class CheckedPassage:
 
 @dataclass(frozen=True)
 class ShownCase:
-    """An unconfirmed example case; `quoted` is the record's full text that gets confirmed.
+    """An unconfirmed example in a paper; `quoted` is the record's full text that gets confirmed.
 
-    `doubtful` are its words that may be a name or a private matter. `slot` is set if the sentence
-    can be deleted.
+    `doubtful` are its words that may be a name or a private matter. `slot` is the sentence's id if
+    it can be deleted.
     """
 
     quoted: list[str]
@@ -104,22 +104,30 @@ class SentencesToConfirm:
 
 
 def sentences_to_confirm(review: PaperReview, report: Report) -> SentencesToConfirm:
-    """Return the checked sentences that nobody has confirmed, once none of them is in doubt."""
+    """Return the checked sentences that nobody has confirmed yet, for the sign-off dialog."""
     unsettled = review.unsettled
-    paragraphs = groupby((sentence for sentence, _ in unsettled), key=lambda one: one.paragraph)
+    paragraphs = groupby(
+        (sentence for sentence, _ in unsettled), key=lambda sentence: sentence.paragraph
+    )
     remarks = [remark for _, remark in unsettled]
     return SentencesToConfirm(
         [_passage([*sentences], report) for _, sentences in paragraphs],
-        " ".join(one.identity for one in remarks if one.finding.code != NOT_COMPARED),
-        " ".join(one.identity for one in remarks if one.finding.code == NOT_COMPARED),
+        " ".join(remark.identity for remark in remarks if remark.finding.code != NOT_COMPARED),
+        " ".join(remark.identity for remark in remarks if remark.finding.code == NOT_COMPARED),
     )
 
 
 def _passage(sentences: Sequence[CheckedSentence], report: Report) -> CheckedPassage:
     facts = [*dict.fromkeys(fact for sentence in sentences for fact in sentence.facts)]
-    said = {fact: "".join(one.text for one in sentences if fact in one.facts) for fact in facts}
+    said = {
+        fact: "".join(sentence.text for sentence in sentences if fact in sentence.facts)
+        for fact in facts
+    }
     return CheckedPassage(
-        [(one.text, [facts.index(fact) + 1 for fact in one.facts]) for one in sentences],
+        [
+            (sentence.text, [facts.index(fact) + 1 for fact in sentence.facts])
+            for sentence in sentences
+        ],
         [shown_fact(fact, report, said[fact]) for fact in facts],
     )
 
@@ -130,7 +138,9 @@ def shown_sentence(
     levels = [""] * len(sentence.text)
     for value in sentence.uncompared:
         levels[value.start : value.end] = [UNCOMPARED] * (value.end - value.start)
-    for problem in sorted(sentence.problems, key=lambda one: one.level is ProblemLevel.ERROR):
+    for problem in sorted(
+        sentence.problems, key=lambda problem: problem.level is ProblemLevel.ERROR
+    ):
         if problem.cause is not ProblemCause.NO_SOURCE:
             levels[problem.start : problem.end] = [problem.level] * (problem.end - problem.start)
     stretches = groupby(zip(sentence.text, levels, strict=False), key=lambda pair: pair[1])
@@ -143,7 +153,7 @@ def shown_sentence(
 
 
 def shown_fact(fact: Fact, report: Report, said: str = "") -> ShownFact:
-    """Return a fact for display, linked to its record or figure, whose page checks access."""
+    """Return a fact for display, with the URL of its record or statistic, which checks access."""
     url = ""
     if fact.address and fact.address[0] in BY_SLUG:
         town = f"?{urlencode({'town': fact.town})}" if fact.town else ""

@@ -1,4 +1,4 @@
-"""The facts of one sentence in the editor: show them, and let the clerk choose others."""
+"""Show the records and totals that support one sentence, and let the clerk choose others."""
 
 from typing import Any
 
@@ -36,8 +36,8 @@ _FIXED_LINKS = {"none": Link(LinkAuthor.CLERK), "auto": Link(LinkAuthor.PROGRAM)
 class SourceForm(VersionForm):
     """Adds (`add`) or removes (`drop`) a supporting fact of the sentence `identity`.
 
-    Alternatively the number at the offset `value` gets a `link`: a fact's key with its selector,
-    `none` or `auto`.
+    Alternatively `link` sets the source of the number at the offset `value`: a fact's key with its
+    selector, `none` or `auto`.
     """
 
     identity = forms.CharField(max_length=40, widget=forms.HiddenInput)
@@ -66,7 +66,10 @@ def sentence_context(
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def choose_sources(request: HttpRequest, report: int) -> HttpResponse:
-    """Offer the facts that are most like a sentence, or like the `words` that the clerk types."""
+    """List the records and totals that could support a sentence, or match `?words=`.
+
+    A POST adds or removes one as the sentence's source.
+    """
     if request.method == "POST":
         return run_quick_edit(request, report, SourceForm, _set_fact)
     desk, row = get_desk_and_report(request, report)

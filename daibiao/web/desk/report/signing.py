@@ -1,4 +1,4 @@
-"""定稿: the dialog that takes the signer's confirmations, and freezes an edition."""
+"""The sign-off dialog (定稿), which takes the signer's confirmations and freezes an edition."""
 
 from typing import Any
 
@@ -117,7 +117,9 @@ def _checks(desk: Desk, report: Report, form: SignOffForm) -> dict[str, Any]:
         "caveats": caveats_of(report, review),
         "sees_confidential": desk.may_see(PersonalData.CONFIDENTIAL_SPEAKER),
         "repetitions": repetitions_of(report),
-        "typed": [(one, sources[n] if n < len(sources) else "") for n, one in enumerate(typed)],
+        "typed": [
+            (number, sources[n] if n < len(sources) else "") for n, number in enumerate(typed)
+        ],
         "typed_count": sum(not (number.sentence or number.is_lent) for number in typed),
         "lent_count": sum(number.is_lent for number in typed),
         "copies": len(papers),

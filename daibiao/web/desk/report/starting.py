@@ -1,4 +1,4 @@
-"""文稿: the list of a town's papers, and the one way to start another."""
+"""List a town's papers (文稿), and start a new one from a file, a text or the records."""
 
 from http import HTTPStatus
 

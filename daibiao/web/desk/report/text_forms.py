@@ -65,13 +65,13 @@ class ReportTextForm(VersionForm):
 
 
 class ComparedVersionForm(forms.Form):
-    """`compared` is the other writer's version that the conflict page showed."""
+    """The version of the other writer's text that the conflict page showed (`compared`)."""
 
     compared = hidden_number()
 
 
 class ClashChoicesForm(forms.Form):
-    """One choice for each place that both writers changed."""
+    """Asks which version to keep of each passage that two writers both changed."""
 
     def __init__(self, *args: Any, clashes: int) -> None:
         super().__init__(*args)

@@ -1,4 +1,4 @@
-"""The edits that settle a blank, a value or borrowed words, each with its form."""
+"""One-click edits, with their forms, for a paper's blanks, values and text from other offices."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ MAX_CHOICE_CHARS = 1000
 
 
 class PlacesForm(VersionForm):
-    """`span` names values or blanks by their offsets, as 12-15; one field may list several."""
+    """Selects values or blanks in a report by their offsets: `span` is "12-15", or several."""
 
     span = forms.RegexField(r"^[0-9]+-[0-9]+(?: [0-9]+-[0-9]+)*\Z", widget=forms.HiddenInput)
 

@@ -1,4 +1,4 @@
-"""The classes with which a register's wording is declared, and helpers for their options."""
+"""The classes that declare how papers describe a register's records, and helpers for them."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -24,7 +24,7 @@ Clause = str | Callable[[Any, ReportScope], str]
 
 
 class RecordStatus(NamedTuple):
-    """How far a record had come on the cut-off day: the `words` for it, and whether it is open."""
+    """A record's status on the cut-off day: the `words` for it, and whether it is unsolved."""
 
     words: str = ""
     is_unsolved: bool = False
@@ -39,7 +39,7 @@ class ClosingDay(NamedTuple):
 
 @dataclass(frozen=True)
 class RecordLine:
-    """The one line that describes a record, on the fact sheet and for the check of a text.
+    """The template for a record's one-line description, used by chat models and text checks.
 
     The clauses of `opening` precede the record's problem and result, and those of `ending` follow
     them. A clause is left out if one of its details is unknown or held back. `{when}` stands for
@@ -60,8 +60,8 @@ class RecordLine:
 class RecordKind:
     """A set of rows that papers may cite, with the `details` that they may quote of each.
 
-    Nothing but these details can reach a paper, and each says whether a chat model may get it.
-    Only the rows of a kind with a `line` are searched by the check.
+    Nothing but these details can reach a paper, and each says whether a chat model may get it. A
+    paper's text is checked only against the kinds that have a `line`.
     """
 
     label: str
@@ -84,7 +84,7 @@ class RecordKind:
 
 @dataclass(frozen=True)
 class Subset:
-    """A kind with other rows than its register's first kind, and the same details and order.
+    """A `RecordKind` that selects other rows, but inherits the rest from the register's first.
 
     The options are those of `RecordKind`. The `line` is not inherited.
     """
@@ -114,7 +114,7 @@ class Subset:
 
 @dataclass(frozen=True)
 class RegisterWording:
-    """All that papers know of one register: its `kinds` of record, by name, and how to word them.
+    """Declares which of a register's records papers may cite (`kinds`), and how to word them.
 
     The record's day, and the numbers and dates that the check compares, come from the `Register`.
     """
@@ -135,7 +135,7 @@ class RegisterWording:
 
     @cached_property
     def resolved_kinds(self) -> dict[str, RecordKind]:
-        """The kinds with their subsets filled in. Raises TypeError if the first is a subset."""
+        """The kinds, each `Subset` made a `RecordKind`. Raises TypeError if the first is one."""
         resolved: dict[str, RecordKind] = {}
         for name, kind in self.kinds.items():
             if isinstance(kind, RecordKind):
@@ -148,7 +148,7 @@ class RegisterWording:
 
     @cached_property
     def worded_kinds(self) -> list[str]:
-        """The names of the kinds that have a line."""
+        """The names of the record kinds that declare a one-line description (`line`)."""
         return [name for name, kind in self.kinds.items() if kind.line]
 
 
@@ -156,7 +156,7 @@ event_kind = partial(RecordKind, of_deputy=queries.took_part)
 
 
 def counted_by(code: str, *conditions: Q, **lookups: object) -> RowQuery:
-    """Return a query for the rows that a figure counts, so that examples agree with the total."""
+    """Return a query for the rows that a statistic counts, so examples agree with the total."""
     require_figure(code)
     return lambda scope: queries.counted(code, scope).filter(*conditions, **lookups)
 
@@ -172,7 +172,7 @@ def linked(path: str) -> DeputyFilter:
 
 
 def on_day(path: str, verb: str) -> Clause:
-    """Return a clause such as 5月6日答复, which is left out unless the day is known and past."""
+    """Return a clause of a date and `verb` (5月6日答复), omitted unless the date has passed."""
 
     def write(row: Any, scope: ReportScope) -> str:
         day = day_words(value_at(row, path), scope)

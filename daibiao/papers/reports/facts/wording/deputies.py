@@ -1,4 +1,4 @@
-"""The wording of the deputies' work between sessions: residents, homes, training, activities."""
+"""How papers word the records of deputies' work: receptions, visits, training, activities."""
 
 from dataclasses import replace
 from datetime import date

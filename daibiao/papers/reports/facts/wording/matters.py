@@ -1,4 +1,4 @@
-"""The wording of what is asked for and then solved or not: opinions, suggestions and projects."""
+"""How papers word residents' opinions, deputies' suggestions and livelihood projects."""
 
 from dataclasses import replace
 from datetime import date

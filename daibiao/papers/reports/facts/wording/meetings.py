@@ -1,4 +1,4 @@
-"""The wording of the congress: its sessions, presidium, bills, officers and party meetings."""
+"""How papers word the records of sessions, presidium and party meetings, bills and officers."""
 
 from django.db.models import Q
 

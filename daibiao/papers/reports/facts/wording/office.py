@@ -1,4 +1,4 @@
-"""The wording of the office's own work: bulletins, campaigns, rules, faults found and plans."""
+"""How papers word the office's records: bulletins, campaigns, rules, faults and planned tasks."""
 
 from typing import Any
 
@@ -37,7 +37,7 @@ def _not_done(*_: object) -> RecordStatus:
 
 
 def _planned(*words: str) -> RowQuery:
-    """Return a query for the coming plan items that contain any of these words."""
+    """Return a query for the upcoming planned tasks that contain any of these words."""
     return lambda scope: queries.coming_plan_items(scope).filter(content__regex="|".join(words))
 
 

@@ -1,4 +1,4 @@
-"""The details that several registers have in common: of an event, of a story, of a vote."""
+"""The quotable fields that several registers share: of events, problems and results, votes."""
 
 from dataclasses import replace
 

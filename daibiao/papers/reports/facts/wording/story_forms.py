@@ -1,4 +1,4 @@
-"""What the parts of a record's story (situation, problem, action, result) are called."""
+"""Labels and examples for the inputs on a record's situation, problem, action and result."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -10,9 +10,9 @@ USUAL_LABELS = {"situation": "经过", "problem": "问题", "action": "做法", 
 
 @dataclass(frozen=True)
 class StoryForm:
-    """The parts that the clerk may write on a record, each with its input's label and an example.
+    """The texts (problem, result…) that the clerk may write on a record, with label and example.
 
-    `labels` name a part in the record's line, where that differs from `USUAL_LABELS`.
+    `labels` name a text in the record's description, where that differs from `USUAL_LABELS`.
     """
 
     questions: Questions

@@ -1,4 +1,4 @@
-"""The wording of supervision: inspections, reports heard, projects, inquiries and appraisals."""
+"""How papers word the records of inspections, reports heard, projects, inquiries, appraisals."""
 
 from daibiao.papers.reports.facts import phrases, queries
 from daibiao.papers.reports.facts.details import (

@@ -1,4 +1,4 @@
-"""The kinds of record that belong to no register: terms, villages, and what the clerk typed."""
+"""The citable records that are in no register: terms, villages, and what the clerk typed."""
 
 from functools import partial
 

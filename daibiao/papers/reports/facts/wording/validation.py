@@ -1,4 +1,4 @@
-"""Find the mistakes in the declarations of wording, so that they fail at load, not in a paper."""
+"""Validate the `RegisterWording` declarations, so that a mistake fails at load, not in a paper."""
 
 import re
 from collections import Counter
@@ -20,7 +20,7 @@ _SENT_UNASKED = frozenset({DetailPrivacy.VALUE, DetailPrivacy.PUBLIC_TITLE})
 def collect_kinds(
     wordings: Sequence[RegisterWording], unregistered: Mapping[str, RecordKind]
 ) -> dict[str, RecordKind]:
-    """Return all kinds by name. Raises ValueError with each mistake in the declarations."""
+    """Return all record kinds by name. Raises ValueError with each mistake in the declarations."""
     named = [pair for wording in wordings for pair in wording.resolved_kinds.items()]
     named += unregistered.items()
     kinds = dict(named)

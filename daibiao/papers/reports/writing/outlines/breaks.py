@@ -1,6 +1,7 @@
-"""Break a written paragraph that is too long to read aloud, and join it to write it again.
+"""Split a generated paragraph that is too long to read aloud, and rejoin it to regenerate it.
 
-All parts keep the recipe of the whole. Each part after the first `continues` the one before it.
+All parts keep the whole's generation settings (`recipe`). Each part after the first `continues` the
+one before it.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -20,7 +21,7 @@ Slotted = tuple[str, Pieces]
 
 
 def with_breaks(paragraphs: Iterable[Paragraph]) -> Draft:
-    """Return the paragraphs as a draft, with the long ones of a speech or briefing broken."""
+    """Return the paragraphs as a draft, with the long ones of a speech or briefing split."""
     return Draft(tuple(chain(*map(_broken, paragraphs))))
 
 
@@ -97,7 +98,7 @@ def _as_parts(whole: Paragraph, texts: Sequence[Pieces]) -> list[Paragraph]:
 
 
 def _split(sentences: Sequence[Slotted]) -> Iterator[Pieces]:
-    """Yield the sentences in parts, each cut at the most natural place nearest to its middle."""
+    """Yield the sentences in parts short enough to read, cut at a natural break near the middle."""
     total = _length(sentences)
     if total <= MAX_PARAGRAPH_LENGTH or not sentences[1:]:
         yield merge_text(chain(*(pieces for _, pieces in sentences)))

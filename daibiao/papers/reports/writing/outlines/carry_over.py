@@ -1,4 +1,4 @@
-"""Carry a report that was written from the records into another period."""
+"""Update a report that was generated from the records for use in another period."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -143,9 +143,9 @@ def _carry(
 def _carry_embedded(
     before: Paragraph, recipe: ParagraphRecipe, renewed: Paragraph, facts: ReportFacts
 ) -> Paragraph:
-    """Regenerate the sentences that were inserted into an office's own paragraph.
+    """Return an office's paragraph with the generated sentences in it regenerated.
 
-    Each subject stays in its place, and sentences left out before stay out.
+    Each topic keeps its position, and sentences left out before stay out.
     """
     present = {slot for slot, _ in slotted_sentences(before)}
     left_out = tuple(
@@ -172,7 +172,7 @@ def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:
 
 
 def _renewed_sentences(before: Paragraph, renewed: Paragraph) -> Iterator[tuple[str, list[Pieces]]]:
-    """Yield (slot, its sentences in `renewed`) for each sentence of `before`.
+    """Yield (sentence id, the matching sentences of `renewed`) for each sentence of `before`.
 
     A quoted note is one sentence in `before` but may be several in `renewed`. Those that cited a
     record are marked as last year's.

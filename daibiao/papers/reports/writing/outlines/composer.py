@@ -1,4 +1,4 @@
-"""Write a whole paper from its outline, and add subjects that it lacks."""
+"""Generate a whole paper from its outline, and add paragraphs on topics that a draft lacks."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -43,7 +43,7 @@ def compose_paper(
     length: ParagraphLength = ParagraphLength.USUAL,
     photo: Sequence[Paragraph] = (),
 ) -> Draft:
-    """Generate a whole paper from its outline and the records, omitting subjects with no data."""
+    """Generate a whole paper from its outline and the records, omitting topics with no data."""
     fixed = figures_in(line.text for line in form.lines)
     facts.count_figures(fixed.union(*(subjects()[key].figures for key in form.subjects)))
     form = planned_form(form, facts)
@@ -53,7 +53,7 @@ def compose_paper(
 
 
 def _table(form: PaperOutline, facts: ReportFacts) -> list[Paragraph]:
-    """The attached table of the figures that are known."""
+    """Return the paragraphs of the attached table of statistics; [] if too few are known."""
     lines = (line for line in form.lines if line.is_of_table)
     written = (Paragraph(line.kind, PatternRenderer(facts).render(line.text)) for line in lines)
     table = [paragraph for paragraph in written if paragraph.pieces]
@@ -61,7 +61,7 @@ def _table(form: PaperOutline, facts: ReportFacts) -> list[Paragraph]:
 
 
 def table_start(draft: Draft) -> int:
-    """Return where the attached table of figures begins; the paper's end if it has none."""
+    """Return the paragraph index of the attached statistics table; the paper's end if none."""
     kinds, end = [paragraph.kind for paragraph in draft.paragraphs], len(draft.paragraphs)
     start = kinds.index("annex") if "annex" in kinds else end
     is_table = kinds[start + 1 : start + 2] == ["annex_title"] and {*kinds[start + 2 :]} == {"row"}
@@ -69,7 +69,7 @@ def table_start(draft: Draft) -> int:
 
 
 def with_table(draft: Draft, form: PaperOutline, facts: ReportFacts) -> Draft:
-    """Return the draft with its attached table made anew: another year knows other figures."""
+    """Return the draft with its attached statistics table, if any, rebuilt from the records."""
     start = table_start(draft)
     if start == len(draft.paragraphs) or not any(line.is_of_table for line in form.lines):
         return draft
@@ -151,9 +151,9 @@ def follows_outline(draft: Draft, form: PaperOutline) -> bool:
 def with_subjects(
     draft: Draft, form: PaperOutline, keys: Collection[str], facts: ReportFacts
 ) -> Draft:
-    """Return the draft with the form's paragraphs on these subjects, in their places.
+    """Return the draft with the outline's paragraphs on the topics `keys` added if missing.
 
-    A new paragraph goes before the next one of the form that the draft has, and brings the
+    A new paragraph goes before the next one of the outline that the draft has, and brings the
     headings that are missing above it.
     """
     return on_whole_paragraphs(draft, lambda whole: _with_subjects(whole, form, keys, facts))

@@ -1,4 +1,4 @@
-"""A paper that the clerk describes in one line. It has no outline: a model writes all of it."""
+"""Make the empty outline of a paper that the clerk describes in a line and a chat model writes."""
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.refusal import Refused

@@ -1,4 +1,4 @@
-"""The kinds of paper: each outline and its required parts, loaded from `forms.toml`."""
+"""The built-in types of paper, each with its outline and required sections, from `forms.toml`."""
 
 import re
 import tomllib
@@ -57,9 +57,10 @@ Lines = list[dict[str, Any]]
 
 
 def figure_rows(*, only_known: bool = False) -> Iterator[str]:
-    """Yield the pattern of each row; a register that was never kept gives 未登记, not 0.
+    """Yield the sentence pattern for each row of the statistics table, the header first.
 
-    With `only_known`, the pattern of a figure that is zero or not known cannot be filled.
+    A register that was never kept gives "not recorded" (未登记), not 0. With `only_known`, the
+    pattern of a statistic that is zero or unknown cannot be filled.
     """
     yield TABLE_HEADER
     for subject, codes in FIGURES_BY_SECTION:
@@ -90,7 +91,7 @@ class RequiredPart:
 
 
 class OutlineLine(BaseModel):
-    """One paragraph of an outline: fixed `text`, or `subjects` to generate sentences on.
+    """One paragraph of an outline: fixed `text`, or topics (`subjects`) to generate sentences on.
 
     `longer`: one step above the paper's length. `closing`: belongs to no heading. `photo`: the
     event's photographs follow it. `highlights` (their groups) and `directions` are placeholders for

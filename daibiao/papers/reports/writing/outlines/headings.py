@@ -1,4 +1,4 @@
-"""Keep the headings of a paper in order when paragraphs come and go."""
+"""Renumber and relevel a paper's headings when paragraphs are added or removed."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -57,7 +57,7 @@ def with_headings_below_parts(draft: Draft) -> Draft:
 
 
 def renumber_headings(paragraphs: Iterable[Paragraph]) -> Draft:
-    """Return a draft with 一、, （一） and the 一是 of next year's priorities renumbered."""
+    """Return a draft with its headings (一、, （一）) and next year's tasks (一是) renumbered."""
     return Draft(tuple(_renumber(paragraphs)))
 
 

@@ -1,6 +1,7 @@
-"""Propose this year's subjects for the items of last year's report: by heading, then by words.
+"""Match each numbered item of last year's report to the topics whose new text can replace it.
 
-Keywords alone decide. The clerk sees the result and can choose other subjects.
+Keywords in the heading and the text alone decide. The clerk sees the result and can choose other
+topics.
 """
 
 import re
@@ -27,7 +28,7 @@ _TOPIC = re.compile("(?:紧盯|盯住|聚焦|围绕|关注|助力|助推|紧扣)
 
 @dataclass(frozen=True)
 class HeadingSubjects:
-    """The subjects expected (`main`) and allowed (`others`) under a heading matching `words`."""
+    """The topics expected (`main`) and allowed (`others`) under a heading matching `words`."""
 
     words: str
     main: tuple[str, ...]
@@ -60,7 +61,7 @@ _AREAS = (
 
 @dataclass(frozen=True)
 class OldSentence:
-    """A sentence of last year's report, and what of it is `kept` if it `is_outdated`."""
+    """A sentence of last year's report, whether it is outdated, and the part to keep (`kept`)."""
 
     pieces: Pieces
     kept: Pieces
@@ -69,9 +70,9 @@ class OldSentence:
 
 @dataclass(frozen=True, eq=False)
 class ItemPosition:
-    """One item (一是…) of last year's report, with its paragraph index, heading and section.
+    """One numbered item (一是…) of last year's report, with its paragraph index and heading.
 
-    `is_ahead` marks the outlook, and `is_fault` the section on shortcomings.
+    `is_ahead` is set in the section on next year's tasks, and `is_fault` in that on shortcomings.
     """
 
     index: int
@@ -96,7 +97,7 @@ class ItemPosition:
 
     @cached_property
     def named(self) -> list[str]:
-        """The keys of the subjects whose keywords occur in the item's opening phrase."""
+        """The keys of the topics whose keywords occur in the item's opening phrase."""
         return [key for key in _of_time(is_ahead=self.is_ahead) if _mentions(self.lead, key)]
 
     @cached_property
@@ -106,14 +107,14 @@ class ItemPosition:
 
     @cached_property
     def topic(self) -> str:
-        """The topic of an opening such as 紧盯防汛救灾; "" if it names a known subject or area."""
+        """What the item's opening says to focus on (紧盯防汛救灾); "" for a built-in topic."""
         match = _TOPIC.match(self.lead.rstrip("。"))
         is_work = self.named or _areas(self.lead) or self.is_ahead
         return match[1] if match and not is_work else ""
 
     @cached_property
     def field(self) -> str:
-        """The subject key of the policy area (roads, industry) that the opening names, or ""."""
+        """The topic key of the policy area (roads, industry) that the opening names, or ""."""
         key = f"field_{propose_topic(self.lead)}"
         return key if key in subjects() and not (self.named or self.is_ahead) else ""
 
@@ -125,9 +126,9 @@ class ItemPosition:
 def propose_subjects(
     places: Sequence[ItemPosition], free: Collection[int], taken: Collection[str]
 ) -> dict[ItemPosition, list[str]]:
-    """Map each outdated item of the `free` paragraphs to the subjects that best replace it.
+    """Map each outdated item in the paragraphs `free` to the topic keys that best replace it.
 
-    Each subject goes to at most one item, and none that is already `taken`.
+    Each topic goes to at most one item, and those in `taken` to none.
     """
     proposed: dict[ItemPosition, list[str]] = {
         p: [] for p in places if p.events and p.index in free
@@ -148,7 +149,7 @@ def propose_subjects(
 
 
 def score(place: ItemPosition, key: str) -> int:
-    """Score how well a subject fits an item, by keywords and figures in it and its heading."""
+    """Score how well the topic `key` fits an item, by its keywords, statistics and heading."""
     is_promised = any(key in area.main for area in place.areas)
     is_allowed = is_promised or any(key in area.others for area in place.areas)
     is_named = key in place.named or key == place.field
@@ -181,7 +182,7 @@ def _areas(words: str) -> list[HeadingSubjects]:
 
 
 def _of_time(*, is_ahead: bool) -> list[str]:
-    """Return the subject keys for the outlook (`is_ahead`), or else for the year's work."""
+    """Return the topic keys for next year's tasks (`is_ahead`), or else for the year's work."""
     offered = offered_subjects().items()
     return [k for k, s in offered if s.proposal == is_ahead and k not in {OPENING, SHORTCOMINGS}]
 

@@ -1,4 +1,4 @@
-"""Split a paragraph that people wrote into its items (一是…二是…), and count them through."""
+"""Split a paragraph that people wrote into its numbered items (一是…二是…), and renumber them."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -47,9 +47,10 @@ class ParagraphItem:
 def split_items(
     paragraph: Paragraph, facts: ReportFacts, *, is_fault: bool = False
 ) -> list[ParagraphItem]:
-    """Split a paragraph into its items (一是…二是…), removing last-year marks from their leads.
+    """Split a paragraph into its numbered items (一是…二是…).
 
-    A paragraph on shortcomings (`is_fault`) is one item without a lead.
+    An item's opening phrase loses its "last year's" tag. A paragraph on shortcomings (`is_fault`)
+    is one item without an opening phrase.
     """
     sentences = split_sentences(paragraph.pieces)
     if is_fault and paragraph.level != 1:
@@ -64,7 +65,7 @@ def split_items(
 
 
 def _split_at_items(sentence: Pieces) -> Iterator[Pieces]:
-    """Split a sentence before each 二是 or 三是, copying its last-year mark to the parts."""
+    """Split a sentence before each item number (二是); the parts keep its "last year's" tag."""
     part: Pieces = ()
     for piece in sentence:
         first, *others = _BEFORE_ITEM.split(piece) if isinstance(piece, str) else [piece]
@@ -137,7 +138,7 @@ def without_emptied_items(old: Paragraph, new: Paragraph, facts: ReportFacts) ->
 
 
 def without_item_paragraph(draft: Draft, index: int, removed: Paragraph) -> Draft:
-    """Return the draft without a paragraph, renumbering later ones if it began with 二是 etc.
+    """Return the draft without a paragraph, renumbering later ones if it was a numbered item.
 
     `removed` is the paragraph as it read before it was emptied.
     """

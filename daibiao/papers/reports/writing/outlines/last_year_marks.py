@@ -1,4 +1,4 @@
-"""Mark sentences as last year's, and unmark those that the clerk has edited."""
+"""Tag sentences as last year's in the text, and remove the tag from those the clerk has edited."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -53,7 +53,7 @@ def _marked_faults(paragraph: Paragraph) -> Iterator[Piece]:
 
 
 def with_edits_unmarked(draft: Draft, before: Draft) -> Draft:
-    """Return the draft without the last-year mark on sentences edited since `before`."""
+    """Return the draft without the "last year's" tag on sentences edited since `before`."""
     old = {plain_text(s) for p in before.paragraphs for s in split_sentences(p.pieces)}
     marked = [sentence for sentence in old if MARK in sentence]
 

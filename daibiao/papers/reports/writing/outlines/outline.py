@@ -1,8 +1,8 @@
-"""Last year's report as an outline: which paragraphs are out of date, and what can replace them.
+"""Find the outdated paragraphs of last year's report, and generate this year's replacements.
 
-Renewing (`uploads/renewing/`) has marked the sentences about last year's events and the numbers
-that it could not count. Here they are decided on by paragraph. Each item keeps its lead and its
-standing clauses, and this year's sentences take the place of its event.
+`uploads/renewing/` has tagged the sentences about last year's events and the numbers that it could
+not count. Here they are handled by paragraph. Each numbered item keeps its opening phrase and the
+clauses that hold in any year, and this year's sentences replace its event.
 """
 
 import re
@@ -142,7 +142,7 @@ def _read(
 ) -> Iterator[OldSentence]:
     """Yield an item's sentences, each with whether it is outdated and the part to keep.
 
-    A sentence is outdated if it has a last-year mark, or briefly comments on one that has.
+    A sentence is outdated if it is tagged as last year's, or briefly comments on one that is.
     """
     is_old = False
     for sentence in item.sentences:
@@ -164,7 +164,7 @@ def _read(
 def _shared_out(
     keys: Sequence[str], places: Sequence[ItemPosition]
 ) -> dict[ItemPosition, list[str]]:
-    """Give each subject that the clerk chose for a paragraph to the item that it fits best."""
+    """Map a paragraph's items to the topics that the clerk chose, each at its best-fitting item."""
     shared: dict[ItemPosition, list[str]] = {p: [] for p in places if p.events} or {places[-1]: []}
     for key in (key for key in keys if key in subjects()):
         scores = {place: (score(place, key), not taken) for place, taken in shared.items()}
@@ -195,8 +195,8 @@ def _questions(paragraph: Paragraph, facts: ReportFacts) -> tuple[str, tuple[str
 class _Writer:
     """Builds this year's replacement for an outdated paragraph.
 
-    `fields` are the highlights that have an item of their own in the report; `said` are the figures
-    already stated in the text that is kept.
+    `fields` are the highlights that have an item of their own in the report; `said` are the
+    statistics already stated in the text that is kept.
     """
 
     facts: ReportFacts
@@ -234,9 +234,9 @@ class _Writer:
         )
 
     def _recipe(self, keys: dict[ItemPosition, list[str]]) -> ParagraphRecipe:
-        """Return the generation settings for the subjects chosen for a paragraph's items.
+        """Return the generation settings for the topics chosen for a paragraph's items.
 
-        Highlights come first, so that no broader subject uses up their examples.
+        Highlights come first, so that no broader topic uses up their examples.
         """
         chosen = sorted(chain(*keys.values()), key=lambda key: not highlight_of(key))
         is_short = len(chosen) > MAX_SUBJECTS_IN_FULL or len(keys) > 1 or OPENING in chosen
@@ -297,13 +297,13 @@ class _Writer:
 
 
 def keep_paragraph(paragraph: Paragraph) -> Paragraph:
-    """Return the paragraph without last year's marks; unchecked numbers stay to be checked."""
+    """Return the paragraph without its "last year's" tags; unchecked numbers stay flagged."""
     recipe = paragraph.recipe if paragraph.recipe and paragraph.recipe.written else None
     return Paragraph(paragraph.kind, strip_marks(paragraph.pieces), recipe)
 
 
 def without_last_year(draft: Draft, index: int, facts: ReportFacts) -> Paragraph:
-    """Return the paragraph without last year's events and practices; it may have no pieces left."""
+    """Return a paragraph without last year's events and local initiatives; it may be empty."""
     paragraph = draft.paragraphs[index]
     places = [place for place in _places(draft, facts) if place.index == index]
 

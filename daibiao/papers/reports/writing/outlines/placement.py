@@ -10,7 +10,10 @@ SHORTCOMINGS = "shortcomings"
 
 
 def place_for(draft: Draft, subject: str) -> int:
-    """Return where a new paragraph on a subject goes: work before the outlook, tasks at the end."""
+    """Return the index at which to insert a new paragraph on the topic with the key `subject`.
+
+    Past work goes before the section on next year, and next year's tasks go at the end.
+    """
     first_heading = next((n for n, p in enumerate(draft.paragraphs) if p.level), 0)
     if subject == "election" and any(map(is_prose, draft.paragraphs[:first_heading])):
         return min(first_heading, outlook_start(draft))  # no heading of another year is about it

@@ -1,4 +1,4 @@
-"""Tell the office's standing words from last year's events, clause by clause."""
+"""Separate the clauses of last year's report that hold in any year from those on past events."""
 
 import re
 from collections.abc import Iterator
@@ -33,7 +33,7 @@ _CLAUSE_END = lazy_re("([，；])(?![^“]*”|[^【]*】)")
 
 
 def goal_in(text: str) -> str:
-    """Return the town's goal as a text quotes it: 紧扣“果畜强镇、和美青山”目标."""
+    """Return the development goal that a text quotes (紧扣“果畜强镇、和美青山”目标), or ""."""
     return match[1] if (match := _GOAL.search(text)) else ""
 
 
@@ -48,18 +48,18 @@ def is_opening(sentence: Pieces) -> bool:
 
 
 def looks_ahead(sentence: Pieces) -> bool:
-    """Whether a sentence states next year's 总体要求 or introduces next year's tasks."""
+    """Whether a sentence states next year's general aims (总体要求) or introduces its tasks."""
     return bool(_LOOKS_AHEAD.search(plain_text(sentence)))
 
 
 def is_frame(sentence: Pieces) -> bool:
-    """Whether a sentence is the opening of the report, of its outlook or of a list."""
+    """Whether a sentence introduces the report, its section on next year, or a list."""
     introduces = _INTRODUCES.search(MARKS.sub("", plain_text(sentence)))
     return is_opening(sentence) or looks_ahead(sentence) or bool(introduces)
 
 
 def tells_event(clause: Pieces, facts: ReportFacts, *, is_ahead: bool = False) -> bool:
-    """Whether a clause is tied to one year: by a date, unlinked number, village or campaign."""
+    """Whether a clause is tied to one year: by a date, fixed number, village or campaign."""
     text = "".join(piece for piece in strip_marks(clause) if isinstance(piece, str))
     return bool(
         re.search(r"\d|【", _RECURRING.sub("", text))
@@ -79,7 +79,7 @@ def split_clauses(sentence: Pieces) -> list[Pieces]:
 
 
 def as_sentence(clauses: list[Pieces]) -> Pieces:
-    """Join clauses and end them with a full stop; none give nothing."""
+    """Join clauses into a sentence that ends with a full stop; () if there are none."""
     *front, last = merge_text(chain(*clauses)) or ("",)
     if not isinstance(last, str):
         return (*front, last, "。")
@@ -123,7 +123,7 @@ def _without_event(
     """Return the clauses that stay valid once last year's `events` are removed.
 
     Clauses that lead up to an event or give its result go too; a named goal or initiative, or a
-    linked yearly count, stays.
+    live yearly count, stays.
     """
 
     def stands_alone(clause: Pieces) -> bool:

@@ -1,4 +1,4 @@
-"""Choose this year's highlights and next year's directions, and put them into an outline."""
+"""Choose this year's highlights and next year's priorities, and put them into an outline."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -53,7 +53,7 @@ _FINISHED_WORK = {
 
 @dataclass(frozen=True)
 class HighlightCandidate:
-    """A subject that could be a highlight, and the `reasons` for it in the clerk's words."""
+    """A topic that could be one of the year's highlights, with its score and the reasons shown."""
 
     key: str
     weight: int
@@ -92,7 +92,7 @@ def is_chosen_yearly(key: str) -> bool:
 
 
 def chosen_highlights(facts: ReportFacts) -> list[str]:
-    """Return the subject keys of the year's highlights: the clerk's choice, or else proposed.
+    """Return the topic keys of the year's highlights: the clerk's choice, or else proposed.
 
     The town's named initiative is always added if it has one.
     """
@@ -102,9 +102,9 @@ def chosen_highlights(facts: ReportFacts) -> list[str]:
 
 
 def chosen_directions(facts: ReportFacts, reader: Readership = Readership.HALL) -> list[str]:
-    """Return the subject keys of next year's priorities: the clerk's choice, or the defaults.
+    """Return the topic keys of next year's priorities: the clerk's choice, or the defaults.
 
-    For the county, the defaults include further plans that the town has records for.
+    For the county, the defaults include further tasks that the town has records for.
     """
     stated = facts.answer(DIRECTIONS).split()
     if not stated:
@@ -126,7 +126,9 @@ def _recorded_plans(facts: ReportFacts) -> Iterator[str]:
 def proposed_highlights(facts: ReportFacts) -> list[str]:
     """Return the keys of the best-scoring highlights, with a cap on those for policy areas."""
     worthy = [
-        one.key for one in candidates(facts) if one.weight >= MIN_WEIGHT and not one.is_slight
+        candidate.key
+        for candidate in candidates(facts)
+        if candidate.weight >= MIN_WEIGHT and not candidate.is_slight
     ]
     fields = [key for key in worthy if (found := subjects()[key].highlight) and found.field]
     return [key for key in worthy if key not in fields[MAX_PROPOSED_FIELDS:]][:MAX_PROPOSED]
@@ -134,7 +136,9 @@ def proposed_highlights(facts: ReportFacts) -> list[str]:
 
 def candidates(facts: ReportFacts) -> list[HighlightCandidate]:
     """Return each possible highlight that the records support, the best-scoring first."""
-    highlights = {key: one.highlight for key, one in subjects().items() if one.highlight}
+    highlights = {
+        key: subject.highlight for key, subject in subjects().items() if subject.highlight
+    }
     facts.count_figures(code for code, *_ in _FINISHED_WORK.values())
     in_fields, stars = _records_by_field(facts)
     stars.update(
@@ -183,7 +187,7 @@ def _finished(key: str, facts: ReportFacts) -> Iterator[tuple[int, str]]:
 
 
 def _changes(highlight: HighlightRule, facts: ReportFacts) -> Iterator[tuple[int, str]]:
-    """Yield (weight, reason) if a highlight's figure is new or much higher than last year."""
+    """Yield (weight, reason) if a highlight's statistic is new or much higher than last year."""
     code = highlight.figure
     if not code or not facts.has_last_year or (facts.number(code) or 0) < MIN_GROWN_COUNT:
         return

@@ -1,4 +1,4 @@
-"""The words around a yearly answer in a speech, so that the clerk can make it fit them."""
+"""Find the words that surround the clerk's answer in a speech, to show them beside the input."""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,4 @@
-"""The subjects of papers with their sentence patterns, read from `subjects/*.toml`."""
+"""Load the topics that papers can cover, with their sentence patterns, from `subjects/*.toml`."""
 
 import re
 import tomllib
@@ -25,15 +25,17 @@ class SentencePattern(BaseModel):
     With `each`, it is written once per record of that kind: for every record marked for the report,
     and for `cases` many in a short, usual and long paper. `fallback` is used if no wording can be
     filled. Papers shorter than `from_length` omit it. A `lead` appears only if other sentences
-    follow; a `frame` needs no fact. `own_words` quotes the clerk's own sentence on a record.
+    follow; a `frame` needs no value from the records. `own_words` quotes the clerk's own sentence
+    on a record.
 
     A speech prefers the `spoken` wordings; if that list is empty, it leaves the sentence to the
     attached table. Only the audiences in `readers` get it at all. One with `alone` is written only
-    if its subject has no other sentence. `item` opens a numbered item (一是…) of a highlight; the
+    if its topic has no other sentence. `item` opens a numbered item (一是…) of a highlight; the
     highlighted policy areas rotate through its labels.
 
     Events that are known from a news item are all described, and only by patterns with `news`. Such
-    a pattern takes those whose 自定类别 is in `named`, or else those that no pattern names.
+    a pattern takes those whose local category (自定类别) is in `named`, or else those that no
+    pattern names.
 
     Similar records share one sentence, worded as `together`. Each may then add a `brief` one of its
     own. Records for which no brief one can be written are named in one `joined` sentence.
@@ -69,12 +71,12 @@ class SentencePattern(BaseModel):
 
 
 class HighlightRule(BaseModel):
-    """What makes a subject one of the year's highlights, with a `heading` of its own.
+    """The rule by which a topic becomes one of the year's highlights, with its own `heading`.
 
-    It replaces the subjects that it `covers`, or else takes the examples of one policy area
-    (`field`). `group` places it in an outline, and growth of its `figure` since last year raises
-    its score. It is not proposed while the figure that it `needs` is zero, because its heading
-    would be untrue.
+    It replaces the topics that it `covers`, or else takes the examples of one policy area
+    (`field`). `group` places it in an outline, and growth of the statistic `figure` since last year
+    raises its score. It is not proposed while the statistic that it `needs` is zero, because its
+    heading would be untrue.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -90,9 +92,9 @@ class HighlightRule(BaseModel):
 class ParagraphSubject(BaseModel):
     """A topic that a generated paragraph can cover, with its sentence templates.
 
-    `keywords` recognise it in last year's report; only subjects that have some are offered to the
+    `keywords` recognise it in last year's report; only topics that have some are offered to the
     clerk. Records of its `registers` that are marked for the report are described here. `asks` are
-    the figures that an office without these registers is asked for, and `example` shows how to
+    the statistics that an office without these registers is asked for, and `example` shows how to
     state an event. `listed` words a reply that only lists names. A `direction` is a heading among
     next year's tasks.
     """
@@ -115,20 +117,20 @@ class ParagraphSubject(BaseModel):
         return figures_in(w for s in self.sentences.values() for w in s.all_wordings)
 
     def stated_codes(self, key: str) -> set[str]:
-        """Return the codes of the facts typed by the clerk that this subject's sentences use."""
+        """Return the codes of the typed-in totals and answers that this topic's sentences use."""
         patterns = (w for sentence in self.sentences.values() for w in sentence.all_wordings)
         answers = {code for p in patterns for code in re.findall(r"year\.\w+", p)}
         return {f"event.{key}", *self.asks, *answers}
 
 
 def figures_in(patterns: Iterable[str]) -> set[str]:
-    """Return the codes of the catalogue's figures that the patterns name."""
+    """Return the codes of the built-in statistics that the sentence patterns name."""
     return {code for p in patterns for code in _FIGURE_CODE.findall(p) if code in BY_CODE}
 
 
 @cache
 def subjects() -> dict[str, ParagraphSubject]:
-    """Return all subjects by key, in the order of their files."""
+    """Return all topics that a paragraph can cover, by key, in the order of their files."""
     tables: dict[str, Any] = {}
     fragments = tomllib.loads(Path(__file__).with_name("fragments.toml").read_text("utf-8"))
     for path in sorted(Path(__file__).with_name("subjects").glob("*.toml")):
@@ -165,7 +167,7 @@ def highlight_of(key: str) -> HighlightRule | None:
 
 
 def covered_by(keys: Iterable[str]) -> set[str]:
-    """Return the keys of the subjects that the highlights among these keys replace."""
+    """Return the keys of the topics that the highlights among these keys replace."""
     return {covered for key in keys if (found := highlight_of(key)) for covered in found.covers}
 
 

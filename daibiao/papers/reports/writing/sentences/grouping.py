@@ -1,4 +1,4 @@
-"""Decide which events or matters of a paragraph share one sentence."""
+"""Decide which similar records of a paragraph are described together in one sentence."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

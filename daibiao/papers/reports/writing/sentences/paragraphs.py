@@ -1,4 +1,4 @@
-"""Write a paragraph from its recipe, and write it again without touching the clerk's words."""
+"""Generate a paragraph from its settings, and regenerate it without touching the clerk's words."""
 
 from collections.abc import Iterable
 from itertools import chain
@@ -32,7 +32,7 @@ def new_recipe(
 
 
 def write_paragraph(recipe: ParagraphRecipe, facts: ReportFacts, kind: str = BODY) -> Paragraph:
-    """Generate a paragraph from the records; it is empty if they have nothing on its subjects."""
+    """Generate a paragraph from the records; it is empty if they have nothing on its topics."""
     return rewrite_paragraph(Paragraph(kind, ()), recipe, facts)
 
 
@@ -47,7 +47,7 @@ def subject_of(slot: str) -> str:
 
 
 def sentences_by_subject(paragraph: Paragraph) -> dict[str, list[Pieces]]:
-    """Return the sentences of a paragraph that was just written, by their subjects."""
+    """Return the sentences of a newly generated paragraph, grouped by topic key."""
     found: dict[str, list[Pieces]] = {}
     key = paragraph.recipe.subjects[0] if paragraph.recipe and paragraph.recipe.subjects else OWN
     for slot, sentence in slotted_sentences(paragraph):
@@ -57,7 +57,7 @@ def sentences_by_subject(paragraph: Paragraph) -> dict[str, list[Pieces]]:
 
 
 def own_sentences(paragraph: Paragraph) -> list[Pieces]:
-    """Return what the clerk wrote or changed, without a run-in heading."""
+    """Return the sentences that the clerk wrote or changed, without a run-in heading."""
     sentences = slotted_sentences(paragraph)[bool(paragraph.level) :]
     return [pieces for slot, pieces in sentences if slot == OWN]
 
@@ -95,7 +95,10 @@ def rewrite_paragraph(
 
 
 def _turned_subjects(before: set[str], now: set[str]) -> set[str]:
-    """Return the subjects that lose a sentence, and whose stand-in comes or goes with that."""
+    """Return the topics that lose a sentence while their filler sentence appears or disappears.
+
+    `before` and `now` are sentence ids. A filler is written only if its topic has nothing else.
+    """
     losing = {subject_of(slot) for slot in before - now}
     return losing & {subject_of(slot) for slot in before ^ now if _is_stand_in(slot)}
 
@@ -107,9 +110,9 @@ def _is_stand_in(slot: str) -> bool:
 
 
 def _within_item(sentences: list[tuple[str, Pieces]], subject: str, at: int) -> int:
-    """Return the index at which to insert a sentence so that it is in its subject's item.
+    """Return the index at which to insert a sentence so that it is in its topic's numbered item.
 
-    That is `at`, or the end of the subject's item if `at` lies in another of the clerk's items.
+    That is `at`, or the end of the topic's item if `at` lies in another of the clerk's items.
     """
     own = [n for n, (slot, _) in enumerate(sentences) if subject_of(slot) == subject]
     leads = [n for n, (slot, pieces) in enumerate(sentences) if slot == OWN and opens_item(pieces)]

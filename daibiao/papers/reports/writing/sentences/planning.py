@@ -1,4 +1,4 @@
-"""Decide which sentences a paragraph has for its reader: totals, chosen cases, their stories."""
+"""Choose and generate a paragraph's sentences for its audience: totals, examples and results."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -116,7 +116,7 @@ class _Planner:
             if pattern.item:
                 label, *_ = _rotated(pattern.item, self.first_turn)
                 items.append(_Item(f"{key}.{name}", label, []))
-            has_body = any(not one.is_lead for item in items for one in item.sentences)
+            has_body = any(not sentence.is_lead for item in items for sentence in item.sentences)
             is_needless = pattern.alone and has_body
             if self.recipe.reader in pattern.readers and not is_needless:
                 write = self._cases if pattern.each else self._single
@@ -141,7 +141,9 @@ class _Planner:
         if case and (remarked or self.facts.is_news(case)):
             # The result follows, and would say the same number again.
             result = f"{self.facts.story(case)['result']}。{remarked.text if remarked else ''}"
-            said = {str(one.value) for one in find_quantities(result) if one.is_count}
+            said = {
+                str(quantity.value) for quantity in find_quantities(result) if quantity.is_count
+            }
             renderer.screen = lambda chip: None if chip.is_number and chip.text in said else chip
         return renderer
 
@@ -212,8 +214,8 @@ class _Planner:
     def _turn_of(self, pattern: SentencePattern, record: CitableRecord, position: int) -> int:
         """Return the index of the wording to try first for a record's sentence.
 
-        A matter that the clerk chose keeps the wording shown in the preview. The other matters of a
-        speech continue the rotation from the previous policy area.
+        An opinion or suggestion that the clerk chose keeps the wording shown in the preview. The
+        others in a speech continue the rotation from the previous policy area.
         """
         if KINDS[record.kind].register_slug not in MATTERS:
             return position
@@ -258,7 +260,11 @@ class _Planner:
         free = (record for record in free if not self.facts.result_of(record))
         alike = [record for record in free if bool(self._brief(pattern, record)) != is_bare]
         if is_bare:
-            alike = [one for one in alike if _first_filled(self._of_group([one]), pattern.joined)]
+            alike = [
+                record
+                for record in alike
+                if _first_filled(self._of_group([record]), pattern.joined)
+            ]
         return alike if len(alike) > 1 else []
 
     def _bare_groups(
@@ -287,7 +293,7 @@ class _Planner:
         return _first_filled(self._renderer(case), _rotated(pattern.brief, turn))
 
     def _news_stories(self, key: str, about: str) -> Iterator[PlannedSentence]:
-        """Yield a sentence for each news example that the clerk filed under the subject `about`."""
+        """Yield a sentence for each news example that the clerk filed under the topic `about`."""
         facts = self.facts
         if facts.scope.town is None or facts.scope.register_slug:
             return
@@ -338,7 +344,8 @@ class _Planner:
     def _belongs_here(self, record: CitableRecord) -> bool:
         """Whether a record belongs in this paragraph; if described elsewhere, mark it as cited.
 
-        A record of a highlighted policy area goes in that highlight, and 述职 has its own sentence.
+        A record of a highlighted policy area goes in that highlight, and a meeting at which
+        deputies report to voters (述职) has a separate sentence.
         """
         is_meeting = record.kind == "activity" and record.row.event.title == REPORT_MEETING
         if is_meeting and not self.facts.is_starred(record):
@@ -488,7 +495,7 @@ def _first_filled(renderer: PatternRenderer, wordings: Iterable[str]) -> Pieces:
 
 
 def _touches(pieces: Pieces, topic: str) -> bool:
-    """Whether a sentence's linked values contain two consecutive characters of the topic."""
+    """Whether a sentence's live values contain two consecutive characters of the topic."""
     quoted = " ".join(chip.text for chip in chips_of(pieces))
     return any(topic[n : n + 2] in quoted for n in range(len(topic) - 1))
 
@@ -499,7 +506,7 @@ def _quotes_story(pieces: Pieces) -> bool:
 
 
 def _numbered(items: list[_Item], *, has_labels: bool) -> Iterator[PlannedSentence]:
-    """Yield the sentences, with 一是 and 二是 before the items if there are several."""
+    """Yield the items' sentences, with a numbered label (一是) before each if there are several."""
     unnumbered, *rest = items
     filled = [item for item in rest if item.sentences]
     yield from unnumbered.sentences

@@ -1,4 +1,4 @@
-"""The fact sheet (依据清单): numbered facts from which anybody can write a paper.
+"""Prepare the numbered list of facts (依据清单) that a chat model writes from; read its reply.
 
 `selection.py` chooses the facts for the sections of `facts/contents.toml`. `entries.py` and
 `left_out_items.py` keep their numbers and the clerk's choices, `request.py` words the request to a

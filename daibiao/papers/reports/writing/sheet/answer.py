@@ -1,4 +1,4 @@
-"""Make a whole paper of a model's first answer, for the command and the browser alike."""
+"""Build a complete paper from a chat model's first reply, adding what the model does not write."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -94,7 +94,7 @@ def citation_notes(
     entries: Mapping[int, FactSheetEntry],
     model: str,
 ) -> Iterator[MarginNote]:
-    """Yield a margin note with the cited facts for each sentence of the paragraphs in `cited`.
+    """Yield, for each sentence of the paragraphs in `cited`, a note of the facts that it cites.
 
     `cited` maps a paragraph's index to the fact numbers of each of its sentences.
     """

@@ -1,8 +1,8 @@
-"""Split a record's line into what a chat model gets unasked, and what needs the clerk's consent.
+"""Split a record's description into what a chat model may get and what needs the clerk's consent.
 
-Each detail declares which it is (`DetailPrivacy`). Values and the titles of public things are sent.
-Free text needs consent, and so does a title that has a possible name or may be about one person.
-A result that a remark states is sent too, with its title, if neither may be about a person.
+Each field declares which it is (`DetailPrivacy`). Values and the titles of public things are sent.
+Free text needs consent, and so does a title that has a possible name or may be about one person. A
+result that a remark states is sent too, with its title, if neither may be about a person.
 """
 
 from collections.abc import Collection
@@ -60,12 +60,12 @@ class OutgoingCase:
 
     @property
     def mark(self) -> str:
-        """The key with a digest of the words, so that a stale form cannot select changed text."""
+        """The form value: the key plus a digest, so a stale form cannot select changed text."""
         return f"{self.key}#{self.digest}"
 
 
 def is_written_for_papers(note: RecordNote) -> bool:
-    """Whether a note is the clerk's own account of public work, and so is sent without asking."""
+    """Whether a note is the clerk's account of public work, so a chat model may get it unasked."""
     register = BY_SLUG.get(note.book)
     if register is None or register.personal_data is PersonalData.HOUSEHOLD:
         return False
@@ -176,7 +176,7 @@ class OutgoingLines:
         return cleared.mask(words)
 
     def privacy(self, record: CitableRecord | None, chip: Chip) -> DetailPrivacy:
-        """Return a quoted detail's privacy class; a home visit's titles count as personal."""
+        """Return a quoted field's privacy class; a home visit's titles count as personal."""
         privacy = privacy_of(chip.code)
         is_typed = privacy is DetailPrivacy.PUBLIC_TITLE and chip.text != ActivityKind.VISIT.label
         if is_typed and record and self._is_visit(record):
@@ -197,7 +197,7 @@ class OutgoingLines:
         return self._public[record]
 
     def _public_result(self, record: CitableRecord) -> str:
-        """Return the result stated in a matter's remark if it is safe to send unasked, or ""."""
+        """Return the result in an opinion's or suggestion's remark if safe to send, or ""."""
         if record.address[0] not in MATTERS or record.kind == NOTE:
             return ""
         story, title = self._facts.story(record), getattr(record.row, "title", "")

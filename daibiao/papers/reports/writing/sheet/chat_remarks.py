@@ -1,4 +1,4 @@
-"""Tell the lines of a paper from those in which a chat speaks to its user."""
+"""Separate the paper's text in a chat model's reply from the model's remarks to its user."""
 
 from collections.abc import Sequence
 from enum import Enum, auto
@@ -59,7 +59,7 @@ def speaks_to_user(text: str) -> bool:
 def voices_of(texts: Sequence[str], marked: Sequence[bool]) -> list[LineVoice]:
     """Classify each line of a chat model's reply: paper text, chatter, omission or doubtful.
 
-    `marked` says which lines cite the fact sheet.
+    `marked` says which lines cite numbered facts.
     """
     end, cites = _end_of_paper(texts), any(marked)
     # After a part's last marked sentence, with no heading or close to come, a chat comments on it.

@@ -1,6 +1,6 @@
-"""List what the program would mask or strike in some texts, and store the clerk's answers.
+"""List the possible names and private sentences in some texts, and store the clerk's decisions.
 
-Until the clerk has answered, all of it is held back. A preselected tick changes nothing by itself.
+Until the clerk has decided, all are withheld. A preselected checkbox changes nothing by itself.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -76,9 +76,9 @@ def doubtful_words(texts: Iterable[ClearedNews], *, with_asked: bool = False) ->
     """
     words: dict[str, DoubtfulWord] = {}
     for news in texts:
-        kept = [one.text for one in news.sentences if not one.is_held]
+        kept = [sentence.text for sentence in news.sentences if not sentence.is_held]
         if with_asked:
-            kept += (one.text for one in _asked_sentences(news).values())
+            kept += (sentence.text for sentence in _asked_sentences(news).values())
         unspaced = [*map(without_spaces, kept)]
         for name in news.names:
             if not any(without_spaces(name.text) in sentence for sentence in unspaced):
@@ -125,9 +125,9 @@ def text_mark(note: RecordNote) -> str:
 
 
 class MaskingDoubts:
-    """The masking questions still open in the news items that one paper prints.
+    """The possible names and private sentences in some news items that await the clerk's review.
 
-    Reading it raises TaggerUnavailable if the name tagger is missing.
+    Its properties raise TaggerUnavailable if the name tagger is missing.
     """
 
     def __init__(self, town: Township, notes: Iterable[RecordNote]) -> None:
@@ -227,12 +227,18 @@ class MaskingDoubts:
     def _with_sentences(
         self, note: RecordNote, news: ClearedNews, struck: Collection[str]
     ) -> MaskingChoices:
-        asked = [one for one in self.sentences if one.mark.startswith(f"{note.pk}:")]
+        asked = [sentence for sentence in self.sentences if sentence.mark.startswith(f"{note.pk}:")]
         earlier = news.corrections
         return replace(
             earlier,
-            struck=[*earlier.struck, *(one.text for one in asked if one.mark in struck)],
-            restored=[*earlier.restored, *(one.text for one in asked if one.mark not in struck)],
+            struck=[
+                *earlier.struck,
+                *(sentence.text for sentence in asked if sentence.mark in struck),
+            ],
+            restored=[
+                *earlier.restored,
+                *(sentence.text for sentence in asked if sentence.mark not in struck),
+            ],
         )
 
     def describe(self) -> list[str]:

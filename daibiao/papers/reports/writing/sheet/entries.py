@@ -1,4 +1,4 @@
-"""Number the facts of a sheet, so that a number keeps its meaning when the sheet is made again."""
+"""Number the facts listed for a chat model, keeping each number when the list is rebuilt."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
@@ -11,7 +11,7 @@ DECLINED = "-"
 
 @dataclass(frozen=True)
 class FactSheetEntry:
-    """A numbered entry of the fact sheet for a chat model, with the clerk's choices on it.
+    """One numbered entry in the list of facts for a chat model, with the clerk's choices on it.
 
     `digest` is of the fact as it was last listed. `choice` is set once the clerk has added the fact
     or left it out. `case` is the digest of the personal text chosen to go with it, or DECLINED if
@@ -40,9 +40,10 @@ def renumbered(
     offers: Sequence[OfferedFact],
     ticked: Collection[str] | None = None,
 ) -> list[FactSheetEntry]:
-    """Return the fact sheet's entries updated to the current facts; new ones get new numbers.
+    """Return the entries updated to the current candidate facts; only new ones get new numbers.
 
-    `ticked` are the keys that the clerk wants on the sheet; with None, earlier choices apply.
+    `ticked` are the keys that the clerk wants sent to the chat model; with None, earlier choices
+    apply.
     """
     by_key = {entry.key: replace(entry, is_sent=False) for entry in entries}
     for offer in offers:
@@ -68,7 +69,8 @@ def with_case_choices(
 ) -> list[FactSheetEntry]:
     """Return the entries with the clerk's choices on sending each record's personal text.
 
-    `cases` maps a key to the text's digest, which also adds the fact to the sheet, or to DECLINED.
+    `cases` maps a key to the text's digest, which also selects the fact for sending, or to
+    DECLINED.
     """
     by_key = {entry.key: entry for entry in entries}
     for key, case in cases.items():

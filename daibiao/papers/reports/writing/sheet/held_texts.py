@@ -1,6 +1,7 @@
 """Collect the personal texts of the records, to recognise them where somebody has retyped them.
 
-Unlike a linked value, a typed sentence or an outside paper does not say which record it quotes.
+Unlike a live value (chip), a typed sentence or an outside paper does not say which record it
+quotes.
 """
 
 from collections.abc import Iterator, Sequence
@@ -27,8 +28,8 @@ _TITLES = frozenset({DetailPrivacy.PUBLIC_TITLE, DetailPrivacy.PERSONAL_TITLE})
 def held_texts(book: FactBook) -> RepeatFinder:
     """Return a finder for the records' personal texts of any year and withheld news text.
 
-    A few words of a resident's text count as a match. The office's own wording, such as a plan or a
-    finding, is included only if it seems private, and only a longer copy of it matches.
+    A few words of a resident's text count as a match. The office's wording, such as a planned task
+    or a finding, is included only if it seems private, and only a longer copy of it matches.
     """
     facts, held = book.facts, RepeatFinder()
     towns = [*facts.scope.towns.values_list("pk", flat=True)]
@@ -67,7 +68,7 @@ def visit_titles(facts: ReportFacts) -> set[str]:
 
 
 def declared_titles(facts: ReportFacts) -> Iterator[str]:
-    """Yield the period's titles and topics that a fact may quote."""
+    """Yield the titles and topics of the period's records that a paper may quote."""
     for name in WORDED_KINDS:
         details = (detail for detail in KINDS[name].details.values() if detail.path)
         paths = {detail.path for detail in details if detail.privacy in _TITLES}

@@ -1,6 +1,6 @@
 """Parse a text that comes from a chat, a file or the clipboard into lines with their citations.
 
-The text is untrusted. Whatever it holds, it becomes plain words and numbers of the fact sheet.
+The text is untrusted. Whatever it holds, it becomes plain words and the numbers of cited facts.
 """
 
 import re
@@ -81,7 +81,8 @@ def parse_lines(text: str) -> list[IncomingLine]:
     lines = []
     for n, sentences in enumerate(parsed):
         cited = tuple(
-            tuple(dict.fromkeys(one.numbers))[:MAX_FACTS_OF_A_SENTENCE] for one in sentences
+            tuple(dict.fromkeys(sentence.numbers))[:MAX_FACTS_OF_A_SENTENCE]
+            for sentence in sentences
         )
         kind = kinds.get(n, BODY)
         lines.append(
@@ -100,7 +101,7 @@ def parse_lines_with_notes(text: str) -> list[IncomingLine]:
 
 def doubt_about_ending(lines: Sequence[IncomingLine]) -> str:
     """Return a remark if the paper seems to break off in a sentence or after a heading, else ""."""
-    last = next((one for one in reversed(lines) if one.voice is not LineVoice.CHAT), None)
+    last = next((line for line in reversed(lines) if line.voice is not LineVoice.CHAT), None)
     if last is None or last.kind in HEAD_KINDS | FOOT_KINDS or last.voice is LineVoice.OMISSION:
         return ""
     if last.cited[-1] or last.text.endswith(_STOPS):
@@ -111,7 +112,7 @@ def doubt_about_ending(lines: Sequence[IncomingLine]) -> str:
 def cited_facts(
     numbers: Sequence[int], entries: Mapping[int, FactSheetEntry]
 ) -> tuple[tuple[str, str], ...]:
-    """Return (key, digest) for each cited fact number; one not on the sheet gets `unknown.N`."""
+    """Return (key, digest) for each cited fact number; one not in `entries` gets `unknown.N`."""
     found = (
         entries.get(number, FactSheetEntry(number, f"{UNKNOWN_NUMBER}{number}"))
         for number in numbers
@@ -120,7 +121,7 @@ def cited_facts(
 
 
 def bare_words(text: str) -> str:
-    """Return a paragraph without markup, marks and spaces, to compare it with a returned copy."""
+    """Return a paragraph without markup, citations, tags and spaces, to compare it with a copy."""
     words = CITATION_MARK.sub("", MARKS.sub("", without_markup(mask_id_numbers(text))))
     return "".join(words.translate(_BRACKETS).split())
 

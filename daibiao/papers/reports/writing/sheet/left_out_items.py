@@ -1,4 +1,4 @@
-"""Keep an unticked news item off a sheet when it comes to stand under another key.
+"""Keep a deselected news item out of a chat model's request after the item's key changes.
 
 An item changes its key when it is recorded, and when its event moves to another register.
 """

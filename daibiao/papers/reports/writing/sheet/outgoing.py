@@ -50,9 +50,9 @@ _CLAUSE = lazy_re(r"(?:[一二三四五六七八九十]是)?(\w+)")
 class OutgoingFilter:
     """Redacts the facts and sentences that are sent to a chat model.
 
-    `entries` are the clerk's choices on the fact sheet; with None, no record's personal text is
+    `entries` are the clerk's choices of facts to send; with None, no record's personal text is
     sent. `also_chosen` are keys of personal texts allowed for this request only. Give the `draft`
-    and its `notes` when sentences of it are sent: they say which record each quoted piece is from.
+    and its `notes` when sentences of it are sent: they say which record each quotation is from.
     """
 
     def __init__(
@@ -97,11 +97,11 @@ class OutgoingFilter:
         return None if self.is_unticked(fact.key) else self.text_of(fact) or None
 
     def text_for_links(self, fact: Fact, paper: str, *, with_case: bool) -> str | None:
-        """Return a fact's redacted text and values, for a request to link a `paper`'s numbers.
+        """Return a fact's redacted text and values, for a model that matches numbers to facts.
 
-        None if nothing may be sent. `with_case` includes the record's personal text for this
-        request. Without it, that text's numbers and units are still given, so that they can be
-        linked.
+        None if nothing may be sent. `paper` is the text with those numbers. `with_case` includes
+        the record's personal text for this request. Without it, only that text's numbers and units
+        are given.
         """
         if self.is_unticked(fact.key):
             return None
@@ -182,7 +182,7 @@ class OutgoingFilter:
         return self.book.facts.outsider.clear(without_numbers(text))
 
     def without_people(self, text: str, original: str) -> str:
-        """Mask the numbers, residents and doubtful names in what is left of an `original` text."""
+        """Return `text` with personal numbers, residents and the names in `original` masked."""
         text = self.book.facts.outsider.clear(without_numbers(text))
         return self._read(original).mask(self._paper.mask(text))
 
@@ -191,7 +191,7 @@ class OutgoingFilter:
         return {name.text for name in (*self._paper.names, *self._read(text).names) if name.is_held}
 
     def held_spans(self, text: str) -> list[Span]:
-        """Return where the text has words of a record that may not leave, or a private matter."""
+        """Return the spans of a text that quote a record's withheld words or are private."""
         quoted = [*self._held_in_draft.get(text, ()), *self._held.spans(text)]
         return merge_spans([*quoted, *self._private_clauses(text)])
 
@@ -218,14 +218,16 @@ class OutgoingFilter:
         return self._read(self._draft.text)
 
     def clear_pieces(self, pieces: Sequence[Piece]) -> str:
-        """Like `clear`, for a line that the program has just written and nobody has typed."""
+        """Return a generated, unedited line as text, without quotations that must not be sent."""
         return _left_out(plain_text(pieces), merge_spans(self._held_of_chips(pieces)))
 
     @cached_property
     def _held_in_draft(self) -> dict[str, list[Span]]:
         """Map each sentence of the draft to the spans in it that must not be sent."""
         sentences = sentences_of(self._draft)
-        self.book.load(chip.code for one in sentences for chip in one.chips if chip.cites_record)
+        self.book.load(
+            chip.code for sentence in sentences for chip in sentence.chips if chip.cites_record
+        )
         notes = {note.identity: note for note in self._notes if note.kind == NoteKind.OWN}
         held: dict[str, list[Span]] = {}
         for sentence in sentences:
@@ -254,7 +256,7 @@ class OutgoingFilter:
             at += len(piece_text(piece))
 
     def _held_of_chip(self, chip: Chip) -> list[Span]:
-        """Return the spans of a linked value's text that must not be sent.
+        """Return the spans of a live value's text that must not be sent to a chat model.
 
         It checks the text as it was quoted, whatever the record says today.
         """

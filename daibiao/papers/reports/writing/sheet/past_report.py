@@ -46,7 +46,7 @@ class PastReport:
 
 
 def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:
-    """Return the dict by which a fact sheet refers to an earlier report: its digest.
+    """Return the dict, holding a digest, that is stored to refer to an earlier report's text.
 
     No text is stored, so that nothing outlives the erasure of personal data.
     """
@@ -54,7 +54,7 @@ def choice_of(text: str, *, is_borrowed: bool = False) -> dict[str, Any]:
 
 
 def find_past_report(choice: Mapping[str, Any], scope: ReportScope) -> PastReport | None:
-    """Return the chosen report; None if there is none, or it has been changed or deleted since."""
+    """Return the earlier report that `choice` refers to; None if none, or changed or deleted."""
     if not choice:
         return None
     for text, known_year in earlier_texts(scope):

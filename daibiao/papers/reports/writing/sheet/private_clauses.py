@@ -1,6 +1,7 @@
-"""Leave out what the public must not read of one household: its illness, means and telephone.
+"""Remove the clauses on one household's illness, income or telephone from a public text.
 
-It is a guess, and a stricter one than `is_private_matter`, since neighbours know who is meant.
+The detection is a guess, and a stricter one than `is_private_matter`, since neighbours know who is
+meant.
 """
 
 import re
@@ -50,7 +51,9 @@ def leave_out_private(original: str, masked: str) -> str:
         return sentence[0]
 
     shortened = _SENTENCE.sub(shorten, masked)
-    return _CLAUSE.sub(lambda one: LEFT_OUT if _PHONE.search(one[0]) else one[0], shortened)
+    return _CLAUSE.sub(
+        lambda clause: LEFT_OUT if _PHONE.search(clause[0]) else clause[0], shortened
+    )
 
 
 def _is_private(clause: str) -> bool:

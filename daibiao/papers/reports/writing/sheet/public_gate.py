@@ -1,4 +1,4 @@
-"""The one gate for the words that a visitor reads behind a QR code, and for their preview."""
+"""Redact every text shown on the public pages behind a QR code, and in their preview."""
 
 from collections.abc import Collection
 from dataclasses import replace

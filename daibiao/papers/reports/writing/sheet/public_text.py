@@ -1,7 +1,7 @@
-"""Mask the doubtful names of a paper for the public, until the clerk clears them.
+"""Mask the possible names in a paper for the public, until the clerk decides to show them.
 
-The guesses and the answers are those of a news item (`cleared_news.py`). The residents of the
-records are left to `Reader.clear`.
+Names are guessed and decided on as in a news item (`facts/cleared_news.py`). The residents whom the
+records name are left to `Reader.clear`.
 """
 
 from collections.abc import Collection
@@ -30,7 +30,7 @@ class PublicText(ClearedNews):
         super().__init__(text.replace("\n", "。"), residents)
 
     def _name(self, name: str, doubt: str) -> NewsPassage:
-        """Return whether to mask a name; the town's decision to show it overrides a mere guess."""
+        """Return a name with whether to mask it; the town's choice to show it beats a guess."""
         passage = super()._name(name, doubt)
         if name in self._residents.people.shown_words and not passage.is_resident:
             return replace(passage, is_held=False, is_answered=True)
@@ -56,9 +56,11 @@ class PublicText(ClearedNews):
         """The possible names that the clerk may unmask or has unmasked; never a resident's."""
         sentences = SENTENCE.findall(self.original)
         return [
-            DoubtfulWord(one.text, *context_of(one.text, sentences), one.is_held, one.is_answered)
-            for one in self.names
-            if not one.is_resident and len(one.text) <= MAX_WORD_LENGTH
+            DoubtfulWord(
+                name.text, *context_of(name.text, sentences), name.is_held, name.is_answered
+            )
+            for name in self.names
+            if not name.is_resident and len(name.text) <= MAX_WORD_LENGTH
         ]
 
     def store_answers(

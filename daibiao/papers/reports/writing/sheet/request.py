@@ -1,4 +1,4 @@
-"""Word the request that a model gets: one paragraph of instructions, the first lines, the facts.
+"""Build the prompt that asks a chat model for a paper: instructions, opening lines and facts.
 
 Rules of style and a fixed outline make a model's paper worse, and the check does not need them.
 """
@@ -177,19 +177,19 @@ def _customary_opening(commission: WritingBrief, book: FactBook) -> Iterator[str
 
 
 def _wishes(form: PaperOutline, book: FactBook) -> Iterator[str]:
-    """Yield the highlights and tasks that the clerk chose, but not those that were proposed."""
+    """Yield prompt lines for the highlights and next year's tasks that the clerk chose by hand."""
     keys = f"{book.facts.answer(HIGHLIGHTS)} {book.facts.answer(DIRECTIONS)}".split()
     chosen = [subjects()[key] for key in keys if key in subjects()]
-    highlights = [book.words(one.highlight.heading) for one in chosen if one.highlight]
+    highlights = [book.words(subject.highlight.heading) for subject in chosen if subject.highlight]
     if any(highlights) and any(line.highlights for line in form.lines):
         yield "今年的亮点，要写得详细些：" + "；".join(filter(None, highlights))
-    directions = [book.words(one.direction) for one in chosen if one.direction]
+    directions = [book.words(subject.direction) for subject in chosen if subject.direction]
     if any(directions) and any(line.directions for line in form.lines):
         yield "今后的任务：" + "；".join(filter(None, directions))
 
 
 def _mandate(paragraphs: Sequence[Paragraph]) -> list[str]:
-    """Return the fixed sentences before the first heading, such as 请予审议."""
+    """Return the fixed sentences before the first heading, such as "please review" (请予审议)."""
     above = takewhile(lambda paragraph: not paragraph.level, paragraphs)
     return [p.text for p in above if p.kind == BODY and p.recipe is None and p.text.endswith("。")]
 

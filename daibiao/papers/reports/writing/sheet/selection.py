@@ -1,4 +1,4 @@
-"""Choose a paper's facts: those that go on its sheet unasked, and those the clerk may add."""
+"""Choose the facts that a chat model gets by default, and those that the clerk may add."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -34,7 +34,7 @@ MAX_ON_THE_SUBJECT = 6  # of each kind of record
 
 
 class FactPriority(IntEnum):
-    """In which order facts are taken while there is room."""
+    """The order in which facts are added to a chat model's request while it has room."""
 
     NEEDED = 0
     CHOSEN = 1  # starred, or told by the offline draft
@@ -58,7 +58,7 @@ class OfferedFact:
 def offers_for(
     form: PaperOutline, offline: Draft, book: FactBook, *, with_others: bool = False
 ) -> list[OfferedFact]:
-    """Return the candidate facts for a paper's fact sheet in order, marking those that fit.
+    """Return the candidate facts for a chat model's request in order, flagging those that fit.
 
     Records that the `offline` draft cites are included. `with_others` adds the facts that the clerk
     may select by hand.
@@ -77,7 +77,7 @@ def offers_for(
 
 
 def _sections_of(form: PaperOutline) -> list[SheetSection]:
-    """Return the sections listed for this type of paper, or else those for its scope."""
+    """Return the sections of facts for this type of paper, or the general ones for its `scope`."""
     sections, scope = contents().sections, "town" if form.scope == "county" else form.scope
     named = [section for section in sections if form.slug in section.forms]
     return named or [section for section in sections if section.scope == scope]
@@ -100,7 +100,7 @@ def _address_of_item(item: CitableRecord) -> tuple[str, int]:
 
 
 class _Chooser:
-    """Picks the facts for each section of a fact sheet, preferring those related to `subject`.
+    """Picks the facts for each section of a chat model's request, preferring relevant ones.
 
     `subject` is the clerk's one-line description of the paper, if there is one.
     """
