@@ -51,7 +51,7 @@ class ConfirmedEvent:
     With `month_only`, `day` stands for its month. `attendees` give a count only if `is_roll`.
     `rejected` were proposed and unticked, which also takes back an equal earlier mark.
     `reporters` gave their account at a 述职 meeting; with None all attendees did, and no meeting
-    is recorded. `news` is a report of the event, kept as material, and `own_news` what she said of
+    is recorded. `news` is a report of the event, kept as material, and `own_news` the answers on
     it. `photos` are stored but not yet linked. `nicknames` maps what a deputy is called in the
     group to the deputy. An empty `category` leaves a training with the one that its title proposes.
     Without a subject the event has the name of its kind. A further event of a news item
@@ -61,7 +61,7 @@ class ConfirmedEvent:
     `texts` are the register's form as the clerk sent it, without its roll; they take the place of
     the description's values. With `seen` they are the form of `same`, and correct it; without,
     they only add to it. An event of today that `is_plan` has not begun, so its attendees have only
-    signed up. A plan keeps the `notice` as she worded it for `notice_day`, and the `unclear_lines`
+    signed up. A plan keeps the `notice` as it was worded for `notice_day`, and the `unclear_lines`
     of its replies.
     """
 

@@ -130,7 +130,7 @@ def _files_of_rows(rows: QuerySet[NewsItem]) -> list[Attachment]:
 
 
 def _settle_photos(item: NewsItem, event: Event | Bulletin, by: Author) -> None:
-    """A photograph that the clerk ticked is the event's now; one that she unticked is nobody's."""
+    """Store each photograph as belonging to the event if it was ticked, or else to none."""
     linked = {file.digest for file in files_of(event)}
     rows = _photo_rows(item).filter(Q(belongs_to=item) | Q(belongs_to=None))
     by_key = rows.in_bulk()

@@ -16,7 +16,7 @@ ASK_FOR_REPLIES = "参加的请接龙写姓名；不能参加的，请在姓名�
 
 
 def write_notice(entry: RegisterRow) -> str:
-    """Return the notice with the start of a sign-up list, in the clerk's words if she gave any."""
+    """Return the notice with the start of a sign-up list, in the clerk's own words, if any."""
     event: Event = entry.shared
     when, where = _time_and_place(entry)
     addressees = f"{event.group or ''}各位代表："

@@ -36,7 +36,7 @@ class NewOffice:
 
 @transaction.atomic
 def create_first_office(office: NewOffice) -> User:
-    """Create the office and return the clerk's account, whose login is simply her name.
+    """Create the office and return the clerk's account, whose login is the clerk's name.
 
     Raises NotEmpty, TownshipExists or ValidationError, and then creates nothing.
     """

@@ -2,7 +2,7 @@
 
 A mention is plainly theirs in their own records, beside their telephone number, and wherever
 nobody else on record has the name and it is no ordinary word. The clerk may review the other
-records first; without a review, all that is doubtful is left for her.
+records first; without a review, all that is doubtful is left for the clerk.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -79,7 +79,7 @@ class Mention:
 
 @dataclass(frozen=True)
 class Review:
-    """The keys of the mentions that the clerk has `chosen`; None if she is yet to see them."""
+    """The keys of the mentions that the clerk has `chosen`; None before they were shown."""
 
     chosen: Collection[str] | None = None
 

@@ -21,7 +21,7 @@ def newly_elected_presidium(event: Event) -> list[int]:
     """Return the keys of the sitting chairs and members, the chairs first.
 
     Empty if the register knows no members, or if the clerk has listed them for a meeting since
-    their election: her list then holds.
+    their election: the clerk's list then holds.
     """
     day = event.held_on or timezone.localdate()
     posts = list(office_holders(event.township, day))

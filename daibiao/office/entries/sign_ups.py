@@ -159,7 +159,7 @@ def settle_line(
     if person and presence:
         questions = _questions_of(line, known)
         if line.person is None:
-            # Where she read the line otherwise, its words hold more than a name.
+            # Where the clerk read the line otherwise, its words hold more than a name.
             alike = (
                 one for one in questions if (one.presence in ON_LEAVE) == (presence in ON_LEAVE)
             )

@@ -54,7 +54,7 @@ def anonymize_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
 
 
 def hide_speakers_in_answers(*, by: Author) -> None:
-    """Rewrite the stored answers that name a speaker whom only her confidential words name."""
+    """Rewrite the stored answers that name a speaker known only from confidential words."""
     opinions = Opinion.objects.filter(secret=True, hidden_speaker="").exclude(hidden_content="")
     for opinion in opinions:
         if hide_speaker_in(opinion, opinion) or any(opinion.rewritten_parts()):

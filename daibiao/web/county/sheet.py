@@ -1,4 +1,4 @@
-"""乡镇汇总: the county's sheet, into which its officer types, pastes or drops what she was told."""
+"""乡镇汇总: the county's sheet, into which its officer types, pastes or drops reported numbers."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""Tell the clerk what an erasure would rewrite, what it did, and what it left to her."""
+"""Tell the clerk what an erasure would rewrite, what it did, and what is left to decide."""
 
 from django import forms
 from django.contrib import messages

@@ -1,4 +1,4 @@
-"""What waits for a writer about her reports: a model's reply, or the chairperson's word."""
+"""What waits for a report's writer: a model's reply, or the chairperson's word."""
 
 from dataclasses import dataclass
 

@@ -124,6 +124,7 @@ def listed(figure: FigureResult) -> str:
 def _last_years_text(scope: ReportScope, year: int) -> str:
     """Return the text of last year's report as it was signed last; "" if there is none."""
     owner = {"report__township" if scope.town else "report__county": scope.place}
-    signed = Edition.objects.filter(**owner, report__year=year - 1)
+    same_subject = {"report__book": scope.register_slug, "report__row": scope.row}
+    signed = Edition.objects.filter(**owner, **same_subject, report__year=year - 1)
     stored = signed.order_by("-signed_at").values_list("paragraphs", flat=True).first()
     return from_stored(stored).text if stored else ""

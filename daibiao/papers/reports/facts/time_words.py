@@ -55,7 +55,7 @@ def _as_of(day: date, *, with_year: bool) -> str:
 def years_in_words(period: Period) -> str:
     """Return a period's length in whole years, in Chinese words: 四年."""
     years = max(1, round((period.last - period.first).days / DAYS_IN_A_YEAR))
-    return f"{in_chinese(years).replace('二', '两')}年"
+    return f"{in_chinese(years)}年" if years != 2 else "两年"  # noqa: PLR2004
 
 
 def _time(scope: ReportScope) -> tuple[str, str, str, str]:

@@ -244,8 +244,8 @@ def links_for(links: Links, before: ReportScope, scope: ReportScope) -> dict[str
     kept = {}
     for place, link in links.items():
         operands = tuple(Operand(moved(operand.key)) for operand in link.operands)
-        is_her_word = link.linker is LinkAuthor.CLERK
-        if (operands or is_her_word) and all(operand.key for operand in operands):
+        is_by_clerk = link.linker is LinkAuthor.CLERK
+        if (operands or is_by_clerk) and all(operand.key for operand in operands):
             kept[place] = replace(link, operands=operands)
     return kept
 

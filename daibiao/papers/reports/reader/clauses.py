@@ -205,7 +205,7 @@ class ParagraphWalk:
 
 def _names_some_rows(words: Sequence[Word], text: str) -> bool:
     """Whether a clause limits the records meant: by a quoted name, a topic or a deputy's name."""
-    is_quoted = bool(words) and "“" in text[words[0].start - 1 : words[-1].end]
+    is_quoted = bool(words) and "“" in text[max(0, words[0].start - 1) : words[-1].end]
     pairs = pairwise(words)
     has_name = any(
         last.role is Role.UNKNOWN and word.meaning == "代表" and last is words[0]

@@ -6,7 +6,7 @@ import pytest
 from daibiao.core.places.models import Township
 from daibiao.lib.periods import Period
 from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.facts.time_words import scope_words
+from daibiao.papers.reports.facts.time_words import scope_words, years_in_words
 from daibiao.papers.reports.periods import custom_span, spans_of, term_span
 from daibiao.web.desk.figures.term_review import years_in
 
@@ -57,3 +57,8 @@ def test_the_years_of_a_term_are_the_whole_of_it() -> None:
     assert (years[0].first, years[-1].last) == (term.first, term.last)
     for year, following in pairwise(years):
         assert year.last + timedelta(days=1) == following.first
+
+
+@pytest.mark.parametrize(("years", "words"), [(1, "一年"), (2, "两年"), (12, "十二年")])
+def test_a_length_in_years(years: int, words: str) -> None:
+    assert years_in_words(Period(date(2026 - years, 1, 1), date(2025, 12, 31))) == words

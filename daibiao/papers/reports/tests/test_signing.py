@@ -199,3 +199,5 @@ def test_next_year_a_paragraph_that_did_not_change_is_pointed_out(town: Township
     )
     findings = proofread(text, asked.facts(()))
     assert "same_as_last_year" in {finding.kind for finding in findings}
+    Report.objects.update(book="activities", row=1)  # a bulletin is not last year's report
+    assert not load_context(ReportFacts(ReportScope(town, Period.year(2026))), 2026).last_year

@@ -28,7 +28,7 @@ MAX_NAME_CHARS = 80  # of a file's name in a title
 
 
 class CollectionForm(NoticeForm):
-    """A notice of which only the period and the items, or her own form, must be given."""
+    """A notice of which only the period and the items, or an uploaded form, must be given."""
 
     def __init__(self, here: CountyContext, sent: QueryDict | None, files: Any = None) -> None:
         super().__init__(here, sent, files)
@@ -81,7 +81,7 @@ class CollectionForm(NoticeForm):
         return cleaned
 
     def _read_own_form(self) -> Period | None:
-        """Check that there are items, and return the period that her form names, if any."""
+        """Check that there are items, and return the period that the form names, if any."""
         table, period = self.cleaned_data.get("table"), None
         count = len([*filter(str.strip, self.cleaned_data.get("items", "").splitlines())])
         if table:

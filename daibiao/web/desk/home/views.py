@@ -195,7 +195,7 @@ def _load_records(desk: Desk, reported: Desk, today: date) -> DeskRecords:
 
 @require_safe
 def show_dashboard(request: HttpRequest) -> HttpResponse:
-    """Show the clerk her desk, and the chairperson a shorter page that links to it."""
+    """Show the clerk's desk, and the chairperson a shorter page that links to it."""
     desk, today = get_desk(request), timezone.localdate()
     reported = desk.for_reporting()
     due_year = year_to_deliver(desk.town, today) if desk.may_write else None

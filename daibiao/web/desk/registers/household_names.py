@@ -1,4 +1,4 @@
-"""Show the clerk the names in her own lists, under one logged look, unless she has hidden them."""
+"""Show the clerk the names in the office's lists, under one logged look, unless hidden."""
 
 from collections.abc import Sequence
 from dataclasses import replace

@@ -123,7 +123,9 @@ def save_row(request: HttpRequest, slug: str) -> HttpResponse:
         return _answer(request, desk, posted, None, obstacle)
     known, form = lookups_for(desk), posted.submitted()
     entry, is_made = _find_row(desk, posted)
-    if entry and is_made and not form.seen:  # its first answer was lost, and she may have typed on
+    if (
+        entry and is_made and not form.seen
+    ):  # its first answer was lost, and typing may have gone on
         seen = digest_fields(build_form_texts(entry, known))
         form = replace(form, seen=seen, texts=filled(form.texts))
     act = "" if posted.cleaned_data["row"] else _act_of_ticket(posted)

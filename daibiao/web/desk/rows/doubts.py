@@ -38,7 +38,7 @@ class AnswersForm(forms.Form):
     released = ListField(forms.CharField(max_length=40), label="装订的信息稿", required=False)
 
     def answers(self, *released: str) -> MaskingAnswers:
-        """Return what she sent, and these further texts as passed. Raises Refused."""
+        """Return what the clerk sent, and these further texts as passed. Raises Refused."""
         if not self.is_valid():
             raise Refused(describe_errors(self))
         sent = self.cleaned_data
@@ -68,7 +68,7 @@ def confirm_doubts(request: HttpRequest, slug: str, pk: int, paper: str) -> Http
         return _go_on(desk, entry, paper)
     if form.is_bound:
         try:
-            # Whoever reads the news piece reads her account, so writing it passes that text.
+            # Whoever reads the news piece reads the clerk's text, so writing it passes that text.
             answers = form.answers(*([text_mark(note)] if paper == FORM else []))
             with transaction.atomic():
                 doubts.store(answers, desk.author)

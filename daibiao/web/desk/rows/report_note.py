@@ -250,7 +250,7 @@ def save_report_note(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 
 
 def _open_paper(form: NoteForm, desk: Desk) -> HttpResponse:
-    """Go to the chosen paper. A news piece is her account, so its doubtful words come first."""
+    """Go to the chosen paper. A news piece quotes the clerk, so its doubtful words come first."""
     entry, note, sent = form.entry, form.note, form.cleaned_data
     if sent["may_ask"] and sent["paper"] == FORM and form.has_account and note.material:
         if MaskingDoubts(desk.town, [note]):

@@ -132,7 +132,7 @@ def _own_words(
     if not new:
         return
     piece: Piece = chip(TOWN_FIGURE, new) if town and new == town.name else new
-    places = [m.span() for m in re.finditer(f"(?<![{ONE_TO_TEN}、]){old}", draft.text)]
+    places = [m.span() for m in re.finditer(f"(?<![{ONE_TO_TEN}、]){re.escape(old)}", draft.text)]
     asked = (borrowed.sentence, *borrowed.later)
     for first, last in reversed(places):
         if kind is ParticularKind.PLACE or any(
