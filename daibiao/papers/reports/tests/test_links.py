@@ -11,6 +11,7 @@ from daibiao.papers.reports.assistant.linking import request as requests
 from daibiao.papers.reports.assistant.linking.answer import AnswerFault
 from daibiao.papers.reports.check_results import CheckedValue, ValueVerdict
 from daibiao.papers.reports.creation import ReportStart, start_report
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.facts.recent import recent_facts
 from daibiao.papers.reports.facts.scope import ReportScope
@@ -64,7 +65,11 @@ def values_of(paper: AskedPaper) -> list[CheckedValue]:
 
 def stored(town: Township, words: str, *, is_template: bool = False) -> Report:
     text = f"青山镇2025年人大工作总结\n{words}"
-    source = {"words": text} if is_template else {"written": paper_of(town, words).draft}
+    source = (
+        {"template": plain_document(text)}
+        if is_template
+        else {"written": paper_of(town, words).draft}
+    )
     return start_report(
         start=ReportStart(township=town, year=2025, period=YEAR, **source), by=OPERATOR
     )

@@ -158,8 +158,8 @@ def test_last_years_lists_are_marked(line: str) -> None:
 
 
 def test_a_number_behind_its_label_is_read_like_a_cell() -> None:
-    report = renew(f"{TITLE}主席团会议次数：4\n代表人数：55\n电话：5550\n")
-    assert report.text.endswith("主席团会议次数：6\n代表人数：55【待核】\n电话：5550\n")
+    report = renew(f"{TITLE}主席团会议次数：4\n代表人数：55\n电话：5550")
+    assert report.text.endswith("主席团会议次数：6\n代表人数：55【待核】\n电话：5550")
 
 
 def test_all_done_count_is_flagged_when_more_were_received() -> None:
