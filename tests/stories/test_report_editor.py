@@ -165,6 +165,29 @@ def test_a_sheet_is_shown_with_its_spans_and_its_blanks_in_place(
     assert is_as_stored(desk, report)
 
 
+def test_totals_follow_a_typed_cell_and_the_caret_stays(desk: Desk, tmp_path: Path) -> None:
+    form = tmp_path / "护林员统计表.docx"
+    form.write_bytes(
+        build_form("护林员统计表\n林区|小计|男|女\n东山||4|3\n西山||1|2\n合计|||", "docx")
+    )
+    desk.open("/report/")
+    desk.log_in("maxiaoyun")
+    upload(desk, form)
+    rows = sheet(desk).locator("tr")
+    expect(rows.last.locator("td")).to_have_text(["合计", "10", "5", "5"])
+    rows.nth(1).locator("td").nth(2).click()
+    desk.page.keyboard.press("End")
+    for digit in "01":
+        desk.page.keyboard.type(digit)
+        saved(desk)
+    expect(rows.nth(1).locator("td")).to_have_text(["东山", "404", "401", "3"])
+    expect(rows.last.locator("td")).to_have_text(["合计", "407", "402", "5"])
+    desk.page.keyboard.press("Control+z")
+    saved(desk)
+    assert "401" not in sheet(desk).inner_text()
+    assert is_as_stored(desk, Report.objects.latest("pk"))
+
+
 def test_a_long_table_is_drawn_as_one_scrolls_and_saved_whole(desk: Desk) -> None:
     report = Report.objects.filter(township__code="qingshan", editions=None).latest("pk")
     rows = [Paragraph("row", ("甲\t乙",))] * 400

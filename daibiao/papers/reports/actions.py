@@ -27,6 +27,7 @@ from daibiao.papers.reports.drafts.fields import ValueLink
 from daibiao.papers.reports.drafts.findings import DraftFinding
 from daibiao.papers.reports.drafts.fixes import apply_fix
 from daibiao.papers.reports.drafts.subject_tracking import reassign_recipes
+from daibiao.papers.reports.drafts.table_totals import with_sums_after_typing
 from daibiao.papers.reports.drafts.tree import load_document
 from daibiao.papers.reports.editing.authorship import is_by_program
 from daibiao.papers.reports.editing.paragraph_edits import (
@@ -78,6 +79,7 @@ def save_text(
     """
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
+    draft = with_sums_after_typing(draft, before)
     write_draft(report, version, draft, by, None, is_by_hand=True, edited=edited)
     return report
 

@@ -25,7 +25,8 @@ class ReadsOtherwise(NotFillable):
 class Replacement:
     """`text` takes the place of `start:end`. One that `drops_line` also removes its paragraph.
 
-    An empty cell has no characters to replace, so its words name their `column` in that line.
+    An empty cell has no characters to replace, so its words name their `column` in that line. A
+    line feed in the `text` splits a Word file's paragraph.
     """
 
     start: int

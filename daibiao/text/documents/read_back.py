@@ -13,7 +13,7 @@ from daibiao.lib.word_changes import starts_of
 from daibiao.text.documents.file_changes import AddedLine, ReadsOtherwise, Replacement
 
 MAX_QUOTE_CHARS = 12
-_NO_WORDS = re.compile(r"[\s_\x00-\x1f\ud800-\udfff\ufdd0\ufffe\uffff]+")
+_NO_WORDS = re.compile(r"[\s_\x00-\x1f\ud800-\udfff\ufdd0\ufdd1\ufffe\uffff]+")
 Cells = Sequence[str]
 
 

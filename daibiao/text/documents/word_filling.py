@@ -23,7 +23,13 @@ from daibiao.text.documents.reader_docx import MAX_UNPACKED_BYTES, docx_lines
 from daibiao.text.documents.reader_insets import INSET_MARK, WordLine
 from daibiao.text.documents.word_lines import Character, LineElements, add_lines
 from daibiao.text.documents.word_rows import renumber_shapes, write_in_column, write_list
-from daibiao.text.documents.word_runs import release_control, writable_words, write_words
+from daibiao.text.documents.word_runs import (
+    PARAGRAPH_BREAK,
+    release_control,
+    split_at_breaks,
+    writable_words,
+    write_words,
+)
 
 # Other parts of the file refer to these, or they hold more than words.
 _ANCHORED = frozenset(
@@ -135,6 +141,12 @@ def _replace_in_place(
     for source, characters in edits.items():
         if source.node is not None and (words := "".join(characters)) != source.text:
             write_words(source.node, words)
+    for source, characters in edits.items():
+        if source.node is not None and PARAGRAPH_BREAK in "".join(characters):
+            is_paragraph = local_name(source.node) == "p"
+            split_at_breaks(
+                source.node if is_paragraph else next(source.node.iterancestors("{*}p"))
+            )
     for line in dropped:
         _remove_line(line)
     for box in boxes:
@@ -180,14 +192,14 @@ def _note_edit(
     if any(source.node is None for source, _ in covered):
         raise NotFillable
     words = writable_words(one.text)
-    if covered and not words.strip() and _is_unwritten(covered):
+    if covered and not words.strip() and "\n" not in words and _is_unwritten(covered):
         return
     for source, index in covered:
         characters = edits.setdefault(source, [*source.text])
         characters[index] = characters[index][1:]
     if not words:
         return
-    words = writable_words(words, is_highlighted=one.is_highlighted)
+    words = writable_words(words, is_highlighted=one.is_highlighted).replace("\n", PARAGRAPH_BREAK)
     if covered:
         # Of a blank and the words beside it, the blank has the format that is meant.
         source, index = next((o for o in covered if o[0].is_underlined), covered[0])

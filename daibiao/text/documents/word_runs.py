@@ -10,9 +10,10 @@ from daibiao.text.documents.ooxml import Node, child, children, local_name
 from daibiao.text.documents.word_xml import OPEN_COLOUR
 
 _SPACE = "{http://www.w3.org/XML/1998/namespace}space"
-_NOT_IN_XML = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufdd0\ufffe\uffff]")
+_NOT_IN_XML = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufdd0\ufdd1\ufffe\uffff]")
 _REVISIONS = frozenset({"ins", "del", "moveFrom", "moveTo", "rPrChange"})
 _HIGHLIGHT = "\ufdd0"  # a noncharacter; it stands around such words until their run is split
+PARAGRAPH_BREAK = "\ufdd1"  # another; it stands in the words until their paragraph is split
 # The schema fixes the order of a run's properties, and of a paragraph's.
 _AFTER_HIGHLIGHT = frozenset(
     {"u", "effect", "bdr", "shd", "fitText", "vertAlign", "rtl", "cs", "em", "lang"}
@@ -80,6 +81,31 @@ def new_paragraph_like(model: Node, words: str) -> Node:
         _copy_format(child(longest.getparent(), "rPr"), run)
     write_words(etree.SubElement(run, f"{namespace}t"), words)
     return paragraph
+
+
+def split_at_breaks(paragraph: Node) -> None:
+    """Begin a new paragraph at each PARAGRAPH_BREAK. All words keep their format."""
+    texts = (text for text in paragraph.iter("{*}t") if PARAGRAPH_BREAK in (text.text or ""))
+    if (node := next(texts, None)) is None:
+        return
+    rest = etree.Element(node.tag, {_SPACE: "preserve"})
+    node.text, _, rest.text = (node.text or "").partition(PARAGRAPH_BREAK)
+    node.set(_SPACE, "preserve")
+    while local_name(node) != "p":
+        parent = next(node.iterancestors())
+        twin = etree.Element(parent.tag)
+        if local_name(parent) != "p":  # whose attributes are identifiers, not to be repeated
+            twin.attrib.update(parent.attrib)
+        twin.extend(deepcopy(own) for own in parent if local_name(own).endswith("Pr"))
+        for once in [*twin.iter("{*}pageBreakBefore", "{*}id")]:
+            next(once.iterancestors()).remove(once)
+        twin.extend([rest, *node.itersiblings()])
+        node, rest = parent, twin
+    for section_end in [*node.iter("{*}sectPr")]:
+        next(section_end.iterancestors()).remove(section_end)
+    stop_numbering(rest)
+    node.addnext(rest)
+    split_at_breaks(rest)
 
 
 def stop_numbering(paragraph: Node) -> None:

@@ -90,7 +90,11 @@
           ["tbody", 0],
         ]),
       },
-      table_row: { ...tables.table_row, content: "table_cell*", attrs: optional("recipe", "origin") },
+      table_row: {
+        ...tables.table_row,
+        content: "table_cell*",
+        attrs: optional("recipe", "origin"),
+      },
       table_cell: tables.table_cell,
       text: { group: "inline" },
       chip: atom("chip", ["code", "text", "per"], chipDOM),

@@ -234,7 +234,10 @@
     /* Take over the server's text, as one step of undo if `isDecision`. Only what differs is replaced. */
     load(tree, isDecision) {
       const doc = schema.nodeFromJSON(tree);
-      if (!isDecision) this.loadRecipes(doc);
+      if (!isDecision) {
+        this.loadRecipes(doc);
+        this.loadCells(doc);
+      }
       const old = this.state.doc.content,
         start = old.findDiffStart(doc.content);
       if (start === null) return;
@@ -285,6 +288,24 @@
       blocksOf(doc).forEach(({ node, pos }, n) => {
         const { recipe } = (blocksOf(latest)[n]?.node || node).attrs;
         if (recipe || node.attrs.recipe) tr.setNodeAttribute(pos, "recipe", recipe);
+      });
+      this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
+    }
+
+    /* Totals follow their cells on the server; that too is nothing to undo, and moves no caret. */
+    loadCells(latest) {
+      const { tr, doc } = this.state;
+      const tables = latest.children.filter((node) => !node.isTextblock);
+      const patch = (node, fresh, start) => {
+        if (!fresh || node.eq(fresh)) return;
+        const end = start + node.content.size;
+        if (node.isTextblock)
+          tr.replaceWith(tr.mapping.map(start), tr.mapping.map(end), fresh.content);
+        else if (node.childCount === fresh.childCount)
+          node.forEach((child, offset, n) => patch(child, fresh.child(n), start + offset + 1));
+      };
+      doc.forEach((node, pos) => {
+        if (!node.isTextblock) patch(node, tables.shift(), pos + 1);
       });
       this.view.dispatch(tr.setMeta("stored", true).setMeta("addToHistory", false));
     }

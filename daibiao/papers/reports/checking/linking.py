@@ -13,7 +13,7 @@ from daibiao.papers.reports.check_results import (
 from daibiao.papers.reports.checking.draft_check import check_draft
 from daibiao.papers.reports.checking.reading import read_paper
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft
+from daibiao.papers.reports.drafts.draft import Chip, CutsAChip, Draft, Piece
 from daibiao.papers.reports.drafts.fields import ValueLink, follow_fields
 from daibiao.papers.reports.drafts.margin_notes import MarginNote, NoteKind
 from daibiao.papers.reports.drafts.rounding import says_truly
@@ -106,6 +106,13 @@ def carry_notes(notes: Sequence[MarginNote], before: Draft, after: Draft) -> lis
         else note
         for note in notes
     ]
+
+
+def corrected_pieces(value: CheckedValue) -> tuple[Piece, ...]:
+    """Return what corrects a wrong value: a live number (chip) for a total, else plain text."""
+    words = value.correction
+    chip = _chip_for(replace(value, words=words, verdict=ValueVerdict.AGREES))
+    return (chip, words.removeprefix(chip.text)) if chip else (words,)
 
 
 def _chips_for(sentence: CheckedSentence) -> Iterator[tuple[int, Chip]]:

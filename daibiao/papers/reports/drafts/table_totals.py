@@ -23,6 +23,15 @@ def with_column_sums(draft: Draft) -> Draft:
     return changed
 
 
+def with_sums_after_typing(draft: Draft, before: Draft) -> Draft:
+    """Return an edited draft with its totals recalculated, if the edit changed what they come to.
+
+    So a total that was just emptied stays empty, for the clerk to type another.
+    """
+    old, new = ([total for _, total in column_sums(one.text)] for one in (before, draft))
+    return draft if old == new else with_column_sums(draft)
+
+
 def wrong_totals(draft: Draft) -> Iterator[Finding]:
     """Yield a finding for each written total or rate that the table's other cells contradict."""
     for cell, total in column_sums(draft.text):

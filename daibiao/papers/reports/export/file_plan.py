@@ -5,9 +5,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import groupby, zip_longest
 
+from rapidfuzz.distance import LCSseq
+
 from daibiao.lib.refusal import Refused
 from daibiao.lib.word_changes import find_changes
-from daibiao.papers.reports.drafts.draft import MARGIN, NOTE, Draft
+from daibiao.papers.reports.drafts.draft import BODY, MARGIN, NOTE, Draft
 from daibiao.papers.reports.drafts.list_rows import code_of_row, split_cells
 from daibiao.papers.reports.drafts.sentences import plain_text
 from daibiao.papers.reports.export.source_file import FileLine, SourceFile
@@ -37,7 +39,7 @@ class FilePlan:
 
     A paragraph is written where it was read from, and any other is added. New rows under a header
     take its empty rows. What was only tidied on reading, such as indents and the width of a comma,
-    is not changed. Only a Word file `can_move` a paragraph; a workbook writes it anew.
+    is not changed. Only a Word file `can_move` or split a paragraph; a workbook writes it anew.
     """
 
     def __init__(
@@ -62,6 +64,9 @@ class FilePlan:
             if index not in listed and index not in self._placed
             if paragraph.text.strip() or paragraph.pictures
         }
+        self._last_parts = dict(self._find_splits()) if can_move else {}
+        for first, last in self._last_parts.items():
+            self._new -= {*range(first + 1, last + 1)}
         if not can_move:
             self._reuse_deleted_lines()
 
@@ -98,6 +103,35 @@ class FilePlan:
             if not is_as_printed or any(code_of_row(paragraphs[index]) for index in rows):
                 yield _List(spare.lines, rows)
 
+    def _find_splits(self) -> Iterator[tuple[int, int]]:
+        """Yield the indexes of the first and the last part of each line that was split.
+
+        A new paragraph is such a part if the line had at least half of its characters.
+        """
+        paragraphs = self._draft.paragraphs
+        for first, line in self._placed.items():
+            if first + 1 not in self._new or line.is_row or line.kind in _APART:
+                continue
+            joined, index, last = paragraphs[first].text, first + 1, first
+            while index in self._new and len(joined) < 2 * len(line.text):
+                part = paragraphs[index]
+                # Body text may run in behind a heading's full stop.
+                is_alike = part.kind == line.kind or (part.kind == BODY and "。" in line.text)
+                if not is_alike or part.pictures or "\t" in part.text:
+                    break
+                shared = LCSseq.similarity(line.text, joined)
+                joined += part.text
+                if 2 * (LCSseq.similarity(line.text, joined) - shared) >= len(part.text):
+                    last = index
+                index += 1
+            if last > first:
+                yield first, last
+
+    def _text_of(self, index: int) -> str:
+        """Return the new text of a paragraph's line, with a line feed where it was split."""
+        parts = self._draft.paragraphs[index : self._last_parts.get(index, index) + 1]
+        return "\n".join(part.text for part in parts)
+
     def _keep_rows_in_place(self) -> None:
         """Assign a table's reordered rows to its file lines in order, leaving none empty."""
         paragraphs = self._draft.paragraphs
@@ -133,7 +167,7 @@ class FilePlan:
         for index, line in self._placed.items():
             paragraph = self._draft.paragraphs[index]
             is_only_marked = paragraph.is_pictured and not line.text.strip()
-            if line.text != paragraph.text and not is_only_marked:
+            if line.text != self._text_of(index) and not is_only_marked:
                 changes += self._changes_in_line(line, index)
         return sorted(changes, key=lambda change: change.start)
 
@@ -152,7 +186,7 @@ class FilePlan:
 
     def _changes_in_line(self, line: FileLine, index: int) -> Iterator[Replacement]:
         """Yield a line's replacements cell by cell, so that no value moves to a neighbour."""
-        old_cells, new_cells = line.text.split("\t"), self._draft.paragraphs[index].text.split("\t")
+        old_cells, new_cells = line.text.split("\t"), self._text_of(index).split("\t")
         old_at, new_at = line.start, self._draft.starts[index]
         line_start = self._file.starts[line.number]
         first_column = self._file.text.count(

@@ -8,8 +8,10 @@ from django.db import transaction
 from daibiao.core.audit.reading import snapshot
 from daibiao.core.registers.author import Author
 from daibiao.papers.reports.checking.linked_values import resolve
+from daibiao.papers.reports.checking.linking import corrected_pieces
 from daibiao.papers.reports.checking.reading import PaperReader
 from daibiao.papers.reports.drafts.blanks import TemplateBlanks, remembered
+from daibiao.papers.reports.drafts.draft import Piece
 from daibiao.papers.reports.drafts.fields import TemplatePlace
 from daibiao.papers.reports.editing.fillings import BlankFilling, fill_as_chosen
 from daibiao.papers.reports.editing.storage import (
@@ -182,15 +184,16 @@ def _written(rows: Sequence[ValueRow], answers: TableAnswers, text: str) -> Iter
     """Yield an edit that writes each entered value and drops its 【待核】 flag. Raises RowGone."""
     for row in rows:
         words = row.words.replace(UNCHECKED, "")
+        pieces: tuple[Piece, ...] = (words,)
         if row.suggestion and answers.chosen.get(row.span) == SUGGESTED:
-            words = row.suggestion
+            pieces = (row.suggestion,)
         elif row.span in {*answers.chosen, *answers.left, answers.reopened}:
             continue
         elif row.takes_typing and row.span in answers.typed:
-            words = with_typed_number(words, " ".join(answers.typed[row.span].split()))
+            pieces = (with_typed_number(words, " ".join(answers.typed[row.span].split())),)
         elif row.span == answers.corrected and row.value and row.value.correction:
-            words = row.value.correction
+            pieces = corrected_pieces(row.value)
         elif not (row.is_marked and row.span == answers.kept):
             raise RowGone
         end = row.end + len(UNCHECKED) * text.startswith(UNCHECKED, row.end)
-        yield BlankFilling(row.start, end, (words,))
+        yield BlankFilling(row.start, end, pieces)

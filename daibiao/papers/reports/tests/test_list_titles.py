@@ -22,6 +22,7 @@ from daibiao.papers.reports.filling.lists.titles import read_title, wordings_of_
         ("重点督办建议办理情况一览表", "suggestions", {"is_key": ("yes",)}, ""),
         ("已办结代表建议清单", "suggestions", {"concluded": ("concluded",)}, ""),
         ("票决民生实事项目清单", "livelihood-projects", {"chosen": ("chosen",)}, ""),
+        ("三、2026年代表建议办理情况一览表", "suggestions", {}, ""),
         ("未办结建议清单", "suggestions", {}, "未办结"),
     ],
 )

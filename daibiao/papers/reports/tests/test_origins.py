@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 from io import BytesIO
 
+import docx
 import pytest
 
 from daibiao.papers.reports.drafts.document import Document
@@ -73,6 +74,34 @@ def test_a_paragraph_that_was_moved_and_rewritten_keeps_its_format() -> None:
     draft = Draft((first, *others, replace(bold, pieces=("另外的话",))))
     expected = file(title, ("视察。", ""), last, ("另外的话", "<w:b/>"))
     assert canonical(fill_own_file(given, draft)) == canonical(expected)
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        (["全年开会_3_次。", "接待_5_人次。"], ["全年开会_3_次。", "接待_5_人次。"]),
+        (
+            ["全年开会_3_次。", "另写。", "接待_5_人次。"],
+            ["全年开会_3_次。", "另写。", "接待_5_人次。"],
+        ),
+        (["全年开会_3_次。接待_5_人次。", "另写。"], ["全年开会_3_次。接待_5_人次。", "另写。"]),
+    ],
+)
+def test_both_parts_of_a_split_paragraph_keep_their_underlines(
+    typed: list[str], expected: list[str]
+) -> None:
+    document, file = document_of("题目", ""), BytesIO()
+    for index, words in enumerate(["全年开会", "XX", "次。接待", "XX", "人次。"]):
+        document.paragraphs[1].add_run(words).underline = bool(index % 2)
+    document.save(file)
+    title, body = draft_in(file.getvalue()).paragraphs
+    first, *others = (text.replace("_", "") for text in typed)
+    parts = (replace(body, pieces=(first,)), *(Paragraph("body", (text,)) for text in others))
+    filled = docx.Document(BytesIO(fill_own_file(file.getvalue(), Draft((title, *parts)))))
+    assert expected == [
+        "".join(f"_{one.text}_" if one.underline and one.text else one.text for one in part.runs)
+        for part in filled.paragraphs[1:]
+    ]
 
 
 @in_both_formats

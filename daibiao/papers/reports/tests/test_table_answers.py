@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from daibiao.core.places.models import Township
+from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.borrowed_sentences import borrowed_rows, take_alternative
 from daibiao.papers.reports.editing.sentence_facts import choose_link
 from daibiao.papers.reports.editing.storage import DraftConflict
@@ -13,6 +14,7 @@ from daibiao.papers.reports.filling.borrowed_answers import keep_words
 from daibiao.papers.reports.filling.value_answers import TableAnswers, take_answers
 from daibiao.papers.reports.links import Link, LinkAuthor
 from daibiao.papers.reports.models import KeptFinding, Report
+from daibiao.papers.reports.queries import draft_of_report
 from daibiao.papers.reports.review.stored import review_of
 from daibiao.papers.reports.review.todo_list import TodoKind, list_todos
 from daibiao.papers.reports.review.value_choices import answers_for
@@ -63,6 +65,17 @@ def test_the_rows_that_need_her_come_first_and_a_wrong_number_is_corrected(town:
         "有镇人大代表3名。召开人代会2次。收到代表建议4件。新修水渠2.5公里，栽树80棵。"
     )
     assert rows(report)[2].earlier == "9件"
+
+
+def test_a_live_number_that_was_typed_over_is_live_again_once_corrected(town: Township) -> None:
+    report = paper(town, "收到代表建议XX件。")
+    filled = draft_of_report(report)
+    (placed,) = filled.chips
+    typed = filled.changed(placed.start, placed.end, ["9"])
+    save_text(report=report, version=report.version, draft=typed, by=OPERATOR)
+    (wrong,) = rows(report)
+    press(report, corrected=wrong.span)
+    assert draft_of_report(report) == filled
 
 
 def test_a_typed_number_is_offered_to_the_next_paper_but_a_plans_is_not(town: Township) -> None:

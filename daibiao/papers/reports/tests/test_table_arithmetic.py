@@ -3,7 +3,11 @@
 import pytest
 
 from daibiao.papers.reports.drafts.draft import Draft, Paragraph
-from daibiao.papers.reports.drafts.table_totals import with_column_sums, wrong_totals
+from daibiao.papers.reports.drafts.table_totals import (
+    with_column_sums,
+    with_sums_after_typing,
+    wrong_totals,
+)
 from daibiao.papers.reports.reader.tables.form_cells import unfilled_offices
 from daibiao.papers.reports.reader.tables.row_rates import rate_columns
 
@@ -49,6 +53,9 @@ def test_a_rate_has_its_columns_only_where_no_other_could_be_meant(
             "|代表|小计|群众/甲|3|12|9/乙|1|3|2/合计|4|15|11",
         ),
         ("村|代表||/|小计|女|党员/甲|_|3|9", "|小计|女|党员/甲|_|3|9"),
+        ("村|代表|||/|小计|男|女|党员/甲|_|4|3|5", "|小计|男|女|党员/甲|7|4|3|5"),
+        ("村|合计|女|男/甲|_|4|3/乙|_|1|_", "甲|7|4|3/乙|_|1|_"),
+        ("村|平均年龄||/|小计|男|女/甲|_|50|40", "|小计|男|女/甲|_|50|40"),
     ],
 )
 def test_blank_rates_and_sums_are_worked_out(sketch: str, filled: str) -> None:
@@ -62,6 +69,32 @@ def test_blank_rates_and_sums_are_worked_out(sketch: str, filled: str) -> None:
 def test_a_typed_rate_is_held_against_its_neighbours(typed: str, levels: list[str]) -> None:
     findings = wrong_totals(table(f"村|提出|办结|办结率/甲|3|2|{typed}"))
     assert [finding.level for finding in findings] == levels
+
+
+@pytest.mark.parametrize(
+    ("parts", "typed", "levels"),
+    [("男|女", "7", []), ("男|女", "6", ["error"]), ("党员|女", "6", [])],
+)
+def test_a_leading_subtotal_is_compared_only_with_parts_that_make_up_its_whole(
+    parts: str, typed: str, levels: list[str]
+) -> None:
+    findings = wrong_totals(table(f"村|代表人数||/|小计|{parts}/甲|{typed}|4|3"))
+    assert [finding.level for finding in findings] == levels
+
+
+@pytest.mark.parametrize(
+    ("before", "typed", "saved"),
+    [
+        ("甲|1/乙|_/合计|_", "甲|1/乙|2/合计|_", "甲|1/乙|2/合计|3"),
+        ("甲|1/乙|2/合计|3", "甲|1/乙|2/合计|_", "甲|1/乙|2/合计|_"),
+        ("甲|1/乙|2/合计|3", "甲|5/乙|2/合计|3", "甲|5/乙|2/合计|3"),
+    ],
+)
+def test_typing_changes_neither_a_typed_total_nor_one_just_emptied(
+    before: str, typed: str, saved: str
+) -> None:
+    after = with_sums_after_typing(table(f"村|件数/{typed}"), table(f"村|件数/{before}"))
+    assert after.text == table(f"村|件数/{saved}").text
 
 
 @pytest.mark.parametrize(

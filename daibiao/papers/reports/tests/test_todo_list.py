@@ -47,6 +47,9 @@ def test_the_text_says_what_it_needs(text: str, purpose: FilePurpose) -> None:
         ("述职报告\n述职人：XXX", SubjectKind.DEPUTY),
         ("XX代表之家工作总结\n依法履职。", SubjectKind.HOME),
         ("工作总结\n建成XX代表之家。", None),
+        ("履职登记表\n姓名\t__\t性别\t__", SubjectKind.DEPUTY),
+        ("统计表\n层级\t男\t女\n县人大代表\t__\t__", None),
+        ("一览表\n序号\t标题\n__\t__", None),
     ],
 )
 def test_a_template_may_leave_its_subject_open(text: str, kind: SubjectKind | None) -> None:

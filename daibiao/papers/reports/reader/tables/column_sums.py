@@ -34,10 +34,22 @@ def column_sums(text: str, now: Mapping[int, str] | None = None) -> Iterator[tup
     """
     for cells in form_cells(text) if _HAS_TOTAL_OR_RATE.search(text) else ():
         known, results = dict(now or {}), dict[FormSlot, str]()
-        for step in (_subtotals_in, _group_sums_in, _sums_in, _rates_in):
+        for step in (_sums_of_sexes_in, _subtotals_in, _group_sums_in, _sums_in, _rates_in):
             results |= step(cells, known)
             known |= {cell.start: words for cell, words in results.items()}
         yield from sorted(results.items(), key=lambda pair: pair[0].start)
+
+
+def _sums_of_sexes_in(
+    cells: Sequence[FormSlot], now: Mapping[int, str]
+) -> Iterator[tuple[FormSlot, str]]:
+    """Yield each total that stands right before the columns 男 and 女, with the sum of the two."""
+    for total, *parts in zip(cells, cells[1:], cells[2:], strict=False):
+        *upper, heading = total.above or ("",)
+        sexes = {(*upper, "男"), (*upper, "女")}
+        is_split = {part.above for part in parts if part.line == total.line} == sexes
+        if is_split and (heading == SUBTOTAL or names_total(heading)) and adds_up(upper):
+            yield total, _sum_of([now.get(part.start, part.text) for part in parts])
 
 
 def _subtotals_in(

@@ -9,6 +9,10 @@ from daibiao.text.prose.quantities.blanks import find_name_blanks
 _BEFORE_A_DEPUTY = lazy_re(
     r"(?:(?:述职人|述职代表|报告人|姓\s*名)[：:\s]*|我[是叫]|人大代表[：:\s]*|^\s*)$"
 )
+# In a table, 县人大代表 labels a row of counts, and a row's first cell has no label at all.
+_BEFORE_A_DEPUTY_IN_A_ROW = lazy_re(
+    r"(?:述职人|述职代表|报告人|姓\s*名|我[是叫]|人大代表[：:])[：:\s]*$"
+)
 _AFTER_A_DEPUTY = lazy_re(r"代表(?!之家|小组|联络|团)|同志|的?(?:\d{4}年度?)?述职|\s*$|[，。\t]")
 _NOUNS = {
     SubjectKind.GROUP: lazy_re(r"(?:人大)?(?:代表)?小组"),
@@ -22,11 +26,8 @@ def find_subject_blanks(text: str, kind: SubjectKind) -> Iterator[tuple[int, int
         before = text[: blank.start].rpartition("\n")[2]
         after = text[blank.end :].partition("\n")[0]
         if kind is SubjectKind.DEPUTY:
-            if (
-                blank.kind == "name"
-                and _BEFORE_A_DEPUTY.search(before)
-                and _AFTER_A_DEPUTY.match(after)
-            ):
+            label = _BEFORE_A_DEPUTY_IN_A_ROW if "\t" in before + after else _BEFORE_A_DEPUTY
+            if blank.kind == "name" and label.search(before) and _AFTER_A_DEPUTY.match(after):
                 yield blank.start, blank.end
         elif (noun := _NOUNS[kind].match(after)) and "、" not in blank.text:
             yield blank.start - before.endswith("第"), blank.end + noun.end()
