@@ -241,7 +241,10 @@ class ImportContext:
             self.seat(mandate)
 
     def seat(self, mandate: Mandate) -> None:
-        """Add a mandate to `seats`, if it is confirmed and of the office's usual level."""
+        """Remember a deputy's term of office in `seats`, for looking up who served on a day.
+
+        Only a confirmed term in the township's congress counts; for a street, in the county's.
+        """
         if mandate.level == self.level and mandate.standing == Standing.CONFIRMED:
             key = (self.uid(mandate.person), mandate.started_on)
             self.seats[key] = (mandate.person, mandate.started_on, mandate.ended_on)

@@ -64,9 +64,10 @@ class FactCollector:
                 self._values[column.field].add(line.values.get(column.field))
 
     def facts(self, above: Sequence[str], year: int) -> Iterator[TableFact]:
-        """Yield a drop-down for each such field without a column, and each date in `above`.
+        """Yield the drop-downs of the import preview that set a value for all rows of the table.
 
-        `above` holds the lines of text over the table's header.
+        There is one for each settable field that the table has no column for. Each date in `above`,
+        the lines over the header, gets one that asks which date field it belongs to.
         """
         steps = [column for column in self._columns if column.kind is Kind.DATE]
         for column in self._columns:

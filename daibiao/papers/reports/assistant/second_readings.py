@@ -38,7 +38,10 @@ from daibiao.papers.reports.queries import document_of, draft_of_report
 def request_for_links(
     report: Report, *, only_sheet: bool = False, choice: LinkChoice = NO_CHOICE
 ) -> LinkRequest | None:
-    """Return the request that asks a model to review the report; None if all is generated."""
+    """Return the request that asks a model which record each value of the report refers to.
+
+    Return None if the program wrote every sentence. `link_request` explains the options.
+    """
     notes = document_of(report).notes
     reader = read_paper(draft_of_report(report), recent_facts(ReportScope.of_report(report)))
     sentences = _sentences_to_read(report, reader, notes)

@@ -179,7 +179,10 @@ def blank_for(text: str, start: int, end: int, places: Iterable[TemplatePlace]) 
 
 
 def remembered(start: int, words: str) -> list[TemplatePlace]:
-    """Return a span that records the number with which `words` begin; [] if there is none."""
+    """Return a marker that keeps the template's old number after it is overwritten.
+
+    `words` stand at offset `start`. The list is empty unless they begin with a number.
+    """
     value = _VALUE.match(words)
     return [TemplatePlace(start, start + value.end(), value[0])] if value else []
 

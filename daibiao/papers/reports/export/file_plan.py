@@ -104,9 +104,9 @@ class FilePlan:
                 yield _List(spare.lines, rows)
 
     def _find_splits(self) -> Iterator[tuple[int, int]]:
-        """Yield the indexes of the first and the last part of each line that was split.
+        """Yield the first and last index of draft paragraphs that were one paragraph in the file.
 
-        A new paragraph is such a part if the line had at least half of its characters.
+        A new paragraph counts as split off if at least half of its text comes from that one.
         """
         paragraphs = self._draft.paragraphs
         for first, line in self._placed.items():

@@ -257,9 +257,10 @@ def project_name() -> RecordDetail:
 
 
 def year_of_term(path: str) -> RecordDetail:
-    """Return a detail that writes a date's year, only in a paper on several years.
+    """Return a sentence part that gives the year of the record's date at the attribute `path`.
 
-    It is omitted if the clerk's own sentence on the record already has the year.
+    It is empty unless the paper covers several years, and is omitted if the clerk's own sentence on
+    the record already has the year.
     """
 
     def write(row: Any, scope: ReportScope) -> str:

@@ -121,9 +121,10 @@ class EarlierNumbers:
         return code
 
     def rows_of_rate(self, code: str, clause: NumberClause) -> str:
-        """Return the name of a subset counted earlier in the sentence that a rate may refer to.
+        """Return the name of an earlier, narrower count in the sentence that a rate may be about.
 
-        Return "" unless `code` is a rate over the whole register of that subset.
+        After a count of key suggestions, 办结率 may mean only those, whereas the statistic `code`
+        covers all. Return "" if there is no such count, or `code` is no rate.
         """
         if code not in BY_CODE or BY_CODE[code].kind is not Kind.RATE or clause.begins_anew:
             return ""

@@ -70,7 +70,7 @@ class OfferFinder:
         self.ranker = CountRanker(reader, links, scopes)
 
     def count_for(self, places: Iterable[ValueSpan]) -> None:
-        """Count the candidate totals of all these values in one go."""
+        """Compute and cache, in one batch, each statistic that may be offered for these values."""
         links = (link for place in places for link in self.ranker.offers_at(place))
         self._reader.period.book.load(key for link in links for key, _ in link.operands)
 

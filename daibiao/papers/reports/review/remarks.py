@@ -55,13 +55,13 @@ def remarks_on(
 ) -> Iterator[DraftFinding]:
     """Yield the findings with their fixes, in text order, without those that the records answer."""
     for finding in sorted(findings):
-        if not (_is_backed(draft, finding) or _is_left_to_check(finding, checked)):
+        if not (_is_backed(draft, finding) or _is_already_compared(finding, checked)):
             fixes = apply_fix(draft, finding), remove_marks(draft, finding)
             yield remark_of(draft, finding, dismissed, fixes)
 
 
-def _is_left_to_check(finding: Finding, checked: Sequence[CheckedSentence]) -> bool:
-    """Whether a finding is redundant, since its sentence was compared with its evidence."""
+def _is_already_compared(finding: Finding, checked: Sequence[CheckedSentence]) -> bool:
+    """Whether the comparison with the records already covers this proofreading finding."""
     around = (one for one in checked if one.start <= finding.start < one.end)
     return finding.kind in _CHECKED_FINDING_KINDS and any(one.facts for one in around)
 

@@ -63,12 +63,14 @@ _LABELS = dict(
 
 @dataclass(frozen=True, kw_only=True)
 class ValueRow:
-    """One value or blank of a paper, at `start:end` of the draft, with its state.
+    """One value or blank of a paper, at `start:end` of its text, as the review lists it.
 
-    Only a row with a `place`, its parsed span, can be linked to a record. `before` and `after` are
-    the rest of its sentence. An open row `is_marked` if it has words flagged as unchecked
-    (【待核】), and `why` says why it was not filled. A blank that no linked value can fill may have
-    a `suggestion`. `earlier` is what the template had here, and `heading` that of a cell's column.
+    `before` and `after` are the rest of its sentence, and `heading` that of a cell's column.
+    `place` is its parsed span, without which it cannot be linked to a record. `earlier` is what the
+    template had here.
+
+    For one that is still to be filled, `why` gives the reason, and `suggestion` any words to offer.
+    `is_marked`: it holds an old value that is flagged as unchecked (【待核】).
     """
 
     state: ValueState

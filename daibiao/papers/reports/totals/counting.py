@@ -120,7 +120,10 @@ def totals_of(place: Township | County, period: Period, figures: Sequence[Figure
 
 
 def assess_counts(counts: Counts, place: Township | County, period: Period) -> Counts:
-    """Return the result of `counts_of` with confirmed totals applied and certainty marked."""
+    """Return the counts, each marked as exact, a lower bound or unknown.
+
+    For a town, a total that the clerk confirmed for this period replaces the count.
+    """
     if isinstance(place, Township):
         return as_totals(counts, place, period)
     return {code: assess(counted) for code, counted in counts.items()}

@@ -63,7 +63,10 @@ def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
 
 
 def split_replacement(line: ImportLine) -> Iterator[ImportLine]:
-    """Yield a wall board's record, and one for its replacement if it was renewed."""
+    """Yield the records of a row that lists a notice board on the wall of a deputies' home.
+
+    A row with a date of replacement gives two: the old board, taken down that day, and the new one.
+    """
     renewed_on, quantity = line.facts.pop(_RENEWED_ON, None), line.facts.pop(_QUANTITY, None)
     if quantity is not None:
         line.values.set(_QUANTITY, quantity, WHOLE_CELL)

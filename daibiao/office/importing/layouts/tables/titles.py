@@ -71,9 +71,10 @@ def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
 def parse_title(
     kind: RegisterSchema, title: str, tab: str, workbook: WorkbookContext
 ) -> dict[str, Any]:
-    """Return the values that the title, tab and file name give all rows: level and home.
+    """Return what the title, tab and file name say about all rows of a table, by field name.
 
-    `_year` and `_unit` are keys too, though not fields.
+    That is the congress level and the deputies' home (代表之家). The extra keys `_year` and `_unit`
+    hold the table's year and the unit of its money.
     """
     values: dict[str, Any] = {}
     tab, title = remove_spaces(tab), _ANOTHER_YEAR.sub("", title)
