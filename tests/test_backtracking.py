@@ -64,7 +64,7 @@ def test_reasons_are_cut_only_from_the_end_of_a_name() -> None:
         (_SENT, "转交水务站", "办理", ""),
         (_GONE, "", "因病", "去世"),
     ],
-    ids=["ticks", "groups", "amounts", "posts", "referral", "departure", "figure"],
+    ids=["ticks", "groups", "amounts", "posts", "referral", "departure"],
 )
 def test_a_run_with_another_ending_is_no_match(
     pattern: re.Pattern[str], head: str, piece: str, tail: str

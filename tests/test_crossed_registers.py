@@ -64,3 +64,12 @@ def test_a_cell_under_two_choices_is_the_number_of_rows_that_have_both() -> None
                 differing[register.subject, *headings] = counted, expected
     assert differing == {}
     assert compared >= MIN_CELLS
+
+
+@pytest.mark.parametrize(
+    ("caption", "is_exact"),
+    [("一、人大代表构成情况", True), ("（二）2025年代表结构表", True), ("一、优秀代表构成", False)],
+)
+def test_the_number_of_a_caption_is_no_unknown_filter(caption: str, *, is_exact: bool) -> None:
+    (reading,) = read_cross_cell(["县人大代表", "代表人数", "男"], caption, TownSetting())
+    assert (reading.code, reading.is_exact) == ("query.deputies@level=county@sex=male", is_exact)

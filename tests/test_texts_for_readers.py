@@ -13,7 +13,7 @@ from daibiao.core.places.models import Door, MaskAnswer, Township
 from daibiao.core.registers.actions import save
 from daibiao.papers.reports.drafts.parsing import UploadedReport, plain_document
 from daibiao.papers.reports.drafts.tree import load_document
-from daibiao.papers.reports.export.templates import save_town_template
+from daibiao.papers.reports.export.templates import save_town_template, text_of_template
 from daibiao.papers.reports.models import Edition, Publication, Report
 from daibiao.papers.reports.queries import draft_of_report
 from daibiao.records.catalogue.reader import OTHER_OFFICE, Reader, mask_for_outside
@@ -191,7 +191,8 @@ def test_a_template_holds_no_resident_no_mobile_number_and_no_star(town: Townshi
         plain_document("用水高峰期看望了何凤英，电话138 9312 0077，监督电话0938-8213456。")
     )
     template = save_town_template(township=town, name="总结", past=past, by=OPERATOR)
-    assert template.text == "用水高峰期看望了何某某，电话138XXXXXX0077，监督电话0938-8213456。"
+    text = text_of_template(template)
+    assert text == "用水高峰期看望了何某某，电话138XXXXXX0077，监督电话0938-8213456。"
 
 
 @pytest.mark.parametrize("written", ["(0938)8213456", "（0938）8213456", "(0938) 8213456"])

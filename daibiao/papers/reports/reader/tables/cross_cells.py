@@ -7,6 +7,7 @@ from daibiao.core.registers.columns import Kind as Holds
 from daibiao.figures.register_queries.questions import PlaceName, QueryReading, read_queries
 from daibiao.figures.register_queries.registers import QUERY_REGISTERS
 from daibiao.papers.reports.reader.setting import TownSetting
+from daibiao.text.documents.outline import parse_numbering
 from daibiao.text.prose.lexicon.vocabulary import TOWN, Names
 from daibiao.text.prose.periods import read_period
 
@@ -54,11 +55,12 @@ def _with_answers(labels: Sequence[str]) -> list[str]:
 
 
 def _subject_of(caption: str, names: Names) -> str:
-    """Return what a table counts: its caption without the town, the period and layout words.
+    """Return what a table counts: its caption without number, town, period and layout words.
 
     青山镇2026年人大代表结构表 gives 人大代表.
     """
-    words = read_period(caption).rest.strip()
+    numbering = parse_numbering(caption)
+    words = read_period(caption[numbering[1] :] if numbering else caption).rest.strip()
     for written, meanings in names.items():
         if any(named.kind == TOWN for named in meanings):
             words = words.replace(written, "")
