@@ -45,7 +45,10 @@ _HAS_DAY = lazy_re("[日号旬]")
 _UNTIL_NOW = lazy_re("[至到](?:今(?!年)|现在|目前)")
 # What touches a phrase and changes its meaning: 1、2月, 2025—2026年, 6月以前.
 _JOINED_BEFORE = lazy_re("[0-9一二三四五六七八九十]+[-—–~～至到、和及.]+$")
-_NUMBER_OF_A_HEADING = lazy_re("(?:[0-9]{1,2}|[一二三四五六七八九十]{1,3})[、.]")
+# 三、2026年 and 二、上半年 are numbered headings, but 一、二季度 names two quarters.
+_NUMBER_OF_A_HEADING = lazy_re(
+    f"[0-9一二三四五六七八九十]{{1,3}}[、.](?={_YEAR.pattern}|[^0-9一二三四五六七八九十])"
+)
 _JOINED_AFTER = lazy_re("[之以]?[前后](?!往)|[-—–~～至](?!少)")
 _LEFT_OVER = lazy_re(
     "半年|[0-9一二三四五六七八九十]+个?(?:月|季度)|20[0-9]{2}[./-][0-9]{1,2}[-./0-9]*"
@@ -118,8 +121,8 @@ def read_period(text: str, today: date | None = None) -> NamedPeriod:
         return NamedPeriod(rest=text)
     start, end = phrases[0].start, phrases[-1].end
     unread = NamedPeriod(rest=rest, words=text[start:end], is_unclear=True)
-    is_heading = _NUMBER_OF_A_HEADING.fullmatch(text, 0, start) and _YEAR.match(text, start)
-    if not is_heading and (before := _JOINED_BEFORE.search(text, 0, start)):
+    number = _NUMBER_OF_A_HEADING.match(text)
+    if before := _JOINED_BEFORE.search(text, number.end() if number else 0, start):
         return replace(unread, words=text[before.start() : end])
     if after := _JOINED_AFTER.match(text, end):
         return replace(unread, words=text[start : after.end()])

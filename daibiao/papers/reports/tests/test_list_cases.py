@@ -186,6 +186,18 @@ def test_the_title_chooses_the_rows(
     assert found.spare_rows == 2
 
 
+@pytest.mark.parametrize(
+    ("period", "unread"),
+    [("", ""), ("2025年", ""), ("今年", ""), ("2024年", "2024年"), ("上半年", "上半年")],
+)
+def test_a_list_of_another_period_than_its_form_is_only_offered(
+    scope: ReportScope, period: str, unread: str
+) -> None:
+    above = "工作统计表/项目|数量/视察|2"
+    (found,) = found_in(scope, f"{above}/二、{period}代表建议一览表/建议标题|领衔代表/_|_/_|_")
+    assert (found.unread, found.is_settled) == (unread, not unread)
+
+
 def test_the_rest_of_a_form_keeps_its_offsets_and_pictures(scope: ReportScope) -> None:
     text = text_of(f"{TYPED}/填表人：_")
     first, last = text.index("郑兰"), text.index("\n填表人")

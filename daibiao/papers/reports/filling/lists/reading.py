@@ -41,9 +41,11 @@ from daibiao.papers.reports.reader.setting import TownSetting
 from daibiao.papers.reports.reader.tables.cross_cells import read_cross_cell
 from daibiao.papers.reports.reader.tables.form_cells import form_cells
 from daibiao.papers.reports.reader.tables.list_shapes import ListShape, Row, find_list_shapes
+from daibiao.papers.reports.reader.tables.time_headings import period_of_form
 from daibiao.text.documents.blanks import BLANK
 from daibiao.text.prose.cells import is_blank_cell, is_number
 from daibiao.text.prose.normalization.tidy import tidy_text
+from daibiao.text.prose.periods import read_period
 
 _ZERO = lazy_re(r"0(?:\.0+)?")
 ACTIVITIES = "activities"
@@ -176,6 +178,7 @@ class _ShapeReader:
             names = (self.town.name, county, self.scope.subject_name)
             title = read_title(self.title + side_label, listed, names)
             unread = title.unread if follows_subject(listed, self.scope) else names[-1]
+            unread = unread or self._other_period()
             if listed.slug == ACTIVITIES and not title.conditions and self._is_of_a_home:
                 yield self._of_all_events(side_label)
                 return
@@ -185,6 +188,18 @@ class _ShapeReader:
                 unread=unread,
                 spare_rows=len(self.shape.rows),
             )
+
+    def _other_period(self) -> str:
+        """Return the period in the list's title, unless it is the form's own or the paper's."""
+        named, of_form = read_period(self.title), period_of_form(self.text)
+        if not named.words or named.words == of_form.words:
+            return ""
+        period = self.scope.period
+        year = named.year_from(period.book_year)
+        part = named.part_of(year)
+        has_same_days = part is None or (part.first == period.first and period.last <= part.last)
+        is_own = year == period.book_year and has_same_days and not self.scope.is_several_years
+        return "" if is_own else named.words
 
     @property
     def _is_of_a_home(self) -> bool:
