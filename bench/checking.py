@@ -17,10 +17,6 @@ from functools import partial
 from itertools import count, cycle
 from pathlib import Path
 
-from daibiao.ops.link_options import read_answer, request_on
-from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.review.paper_review import PaperReview
-
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
@@ -29,13 +25,16 @@ from tests.support.standalone import FOLDER
 from daibiao.core.places.queries import period_of
 from daibiao.core.registers.actions import save
 from daibiao.core.registers.author import Author
+from daibiao.ops.link_options import read_answer, request_on
 from daibiao.ops.schema_setup import make_tables
 from daibiao.papers.reports.assistant.fact_sheets import CurrentFactSheet, make_sheet
 from daibiao.papers.reports.assistant.linking.request import LinkRequest
+from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.editing.from_records.first_draft import draft_paper
 from daibiao.papers.reports.facts import recent
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.verification import verify_paper
+from daibiao.papers.reports.review.paper_review import PaperReview
 from daibiao.papers.reports.writing.outlines import BY_SLUG
 from daibiao.records.matters.models import Opinion
 from tests.support.example_town import EXAMPLE, load_example_town

@@ -15,13 +15,6 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from daibiao.papers.reports.checking.text_context import load_context
-from daibiao.papers.reports.drafts.compose import compose
-from daibiao.papers.reports.drafts.parsing import plain_document
-from daibiao.papers.reports.export.typeset import paper_of
-from daibiao.papers.reports.facts.scope import ReportScope
-from daibiao.papers.reports.facts.store import ReportFacts
-
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
@@ -31,7 +24,13 @@ from daibiao.core.places.models import Township
 from daibiao.core.places.queries import period_of
 from daibiao.demo.county import DemoOptions, generate_county
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.papers.reports.checking.text_context import load_context
+from daibiao.papers.reports.drafts.compose import compose
+from daibiao.papers.reports.drafts.parsing import plain_document
 from daibiao.papers.reports.export.exporting import export
+from daibiao.papers.reports.export.typeset import paper_of
+from daibiao.papers.reports.facts.scope import ReportScope
+from daibiao.papers.reports.facts.store import ReportFacts
 from daibiao.text.documents import docx, html, pdf, txt
 from daibiao.text.documents.reader import read
 
