@@ -147,7 +147,7 @@ def test_what_a_model_filled_says_so_and_is_confirmed_at_signing(clerk: Client) 
 
 @pytest.mark.parametrize(
     ("label", "words", "state"),
-    [("照台账改", "4条", ValueState.AGREES), ("说的不是这个数", "3条", ValueState.NOT_COMPARED)],
+    [("照台账改", "4条", ValueState.FILLED), ("说的不是这个数", "3条", ValueState.NOT_COMPARED)],
 )
 def test_a_question_takes_one_of_two_presses_and_no_reason(
     clerk: Client, label: str, words: str, state: ValueState
