@@ -25,6 +25,7 @@ django.setup()
 from daibiao.ops.backup import manual, recovery
 """
 FILL = """
+from daibiao.ops.tests.backup_fixtures import *
 an_account(Role.CLERK, a_township())
 for number in range(60):
     add_opinion(f"备份以前第{number}条" + "路灯不亮" * 20)
