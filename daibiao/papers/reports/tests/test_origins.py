@@ -8,9 +8,10 @@ import docx
 import pytest
 
 from daibiao.papers.reports.drafts.document import Document
-from daibiao.papers.reports.drafts.draft import Draft, Paragraph
+from daibiao.papers.reports.drafts.draft import NOTE, Draft, Paragraph
 from daibiao.papers.reports.drafts.tree import dump_document
 from daibiao.papers.reports.drafts.typed_text import from_page
+from daibiao.papers.reports.export.file_plan import CannotCarry
 from daibiao.papers.reports.export.own_file import fill_own_file
 from daibiao.papers.reports.tests.test_filled_tables import draft_in, in_both_formats, sketch_of
 from daibiao.papers.reports.tests.word_files import add_table, document_of
@@ -147,3 +148,29 @@ def test_a_forged_origin_puts_no_words_into_a_header() -> None:
     forged = Paragraph("body", ("另写的一段话。",), origin=margin.origin)
     filled = draft_in(fill_own_file(file.getvalue(), Draft((title, body, forged))))
     assert [(one.kind, one.text) for one in filled.paragraphs[2:]] == [("body", forged.text)]
+
+
+@pytest.mark.parametrize(
+    ("sketch", "row"),
+    [
+        ("统计表\n项目|次数|人数\n视察||", "视察\t12\t34"),
+        ("名册\n序号|姓名|件数\n||\n||", "1\t甲\t34"),
+    ],
+)
+def test_only_the_highlighted_cell_is_yellow(sketch: str, row: str) -> None:
+    form = build_form(sketch, "docx")
+    read = draft_in(form)
+    origin = read.paragraphs[2].origin if "视察" in row else None
+    draft = Draft((*read.paragraphs[:2], Paragraph("row", (row,), origin=origin)))
+    start = draft.text.index("34")
+    (table,) = docx.Document(BytesIO(fill_own_file(form, draft, [(start, start + 2)]))).tables
+    runs = (one for cell in table.rows[1].cells for one in cell.paragraphs[0].runs)
+    assert [one.text for one in runs if one.font.highlight_color] == ["34"]
+
+
+def test_a_new_footnote_is_refused() -> None:
+    document, file = document_of("题目", "全年开会三次。"), BytesIO()
+    document.save(file)
+    draft = Draft((*draft_in(file.getvalue()).paragraphs, Paragraph(NOTE, ("另加的注。",))))
+    with pytest.raises(CannotCarry, match="脚注"):
+        fill_own_file(file.getvalue(), draft)
