@@ -1,6 +1,6 @@
 """Find, split and join the rows of a draft's table that lists one record in each row."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from rapidfuzz import fuzz
 
@@ -84,6 +84,14 @@ def is_written(cell: CellPieces) -> bool:
 def join_cells(cells: Iterable[Sequence[Piece]], origin: Origin | None = None) -> Paragraph:
     pieces = [piece for cell in cells for piece in ("\t", *cell)][1:]
     return Paragraph("row", merge_text(pieces), origin=origin)
+
+
+def find_headers(draft: Draft, header: str) -> Iterator[int]:
+    """Yield the index of each row that is this table header."""
+    index = find_header(draft, header)
+    while index is not None:
+        yield index
+        index = find_header(draft, header, index + 1)
 
 
 def find_header(draft: Draft, header: str, start: int = 0) -> int | None:

@@ -196,6 +196,18 @@ def test_a_list_of_another_period_than_its_form_is_only_offered(
     above = "工作统计表/项目|数量/视察|2"
     (found,) = found_in(scope, f"{above}/二、{period}代表建议一览表/建议标题|领衔代表/_|_/_|_")
     assert (found.unread, found.is_settled) == (unread, not unread)
+    assert len(found_in(scope, f"{above}/二、{period}{COUNTED}")) == (0 if unread else 1)
+
+
+def test_a_list_leaves_a_finished_table_with_its_header_alone(scope: ReportScope) -> None:
+    finished = "姓名|提出建议件数/周林|17/郑兰|18"
+    form = Form(scope, f"履职表/{finished}/二、续报/姓名|提出建议件数/周林|_/郑兰|_")
+    above, _, own = rows_of(form.draft, 1).partition("/二、续报/")
+    assert above == finished
+    assert "_" not in own
+    assert form.first.rows == [6, 7]
+    (page,) = form.lists[0].pages_in(form.draft.spliced(1, 4, []))
+    assert [*page.rows] == [3, 4]
 
 
 def test_the_rest_of_a_form_keeps_its_offsets_and_pictures(scope: ReportScope) -> None:

@@ -9,7 +9,7 @@ from daibiao.figures.subjects import SubjectKind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.papers.reports.drafts.document import Document
 from daibiao.papers.reports.drafts.draft import Draft, DraftInset, Paragraph
-from daibiao.papers.reports.drafts.list_rows import join_cells, with_blanked_rows
+from daibiao.papers.reports.drafts.list_rows import find_headers, join_cells, with_blanked_rows
 from daibiao.papers.reports.facts.own_columns import only_offered_columns
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.town_setting import frame_of
@@ -105,7 +105,12 @@ def read_lists(document: Document, scope: ReportScope, by: Author) -> FormLists:
             found[-1] = found[-1].with_page(shape, own_rows)
         elif settings := _ShapeReader(shape, text, scope, town, by).settings(label):
             sides = _joins_in(shape.rows[0], joins).items()
-            settings = settings.changed(merged=tuple(at for at, side in sides if side == "left"))
+            first_row = draft.paragraph_at(shape.start)
+            headers = [at for at in find_headers(draft, shape.header) if at < first_row]
+            settings = settings.changed(
+                merged=tuple(at for at, side in sides if side == "left"),
+                like_tables_above=len(headers[:-1]),
+            )
             found.append(FoundList(shape, settings, [own_rows]))
         else:
             continue
@@ -145,7 +150,8 @@ class _ShapeReader:
     def settings(self, side_label: str = "") -> ListSettings | None:
         """Return the proposed settings for the table, or None if it lists no records."""
         if self.shape.is_typed:
-            return next(self._of_typed_names(), None)
+            # A list counts the paper's period. Read cell by cell, the table keeps its own.
+            return None if self._other_period() else next(self._of_typed_names(), None)
         return next(self._of_spare_rows(side_label), None)
 
     def _ranked(self) -> list[tuple[HeadingReader, int, bool]]:

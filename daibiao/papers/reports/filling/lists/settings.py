@@ -6,7 +6,7 @@ from typing import Any, NamedTuple, Self
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.list_rows import find_header, rows_below
+from daibiao.papers.reports.drafts.list_rows import find_header, find_headers, rows_below
 
 # A column's link is one of these, or one of the prefixes with a column's name or a figure's code.
 OPEN, SERIAL, TOWN, NOTHING, BY_HAND = "", "serial", "town", "nothing", "hand"
@@ -29,9 +29,10 @@ class ListSettings(BaseModel):
     """How one list of a form is filled: its register, filters, order and column sources.
 
     `links` has a source for each of the `headings`; a person picked those of the `chosen` columns.
-    `header` finds the list in its paper. `conditions` are the accepted values by the key of a
-    query's column. Without `is_settled` the rows await confirmation: there are none, nothing names
-    their register, or the title or the form's `note` has `unread` words.
+    `header` finds the list in its paper, after `like_tables_above` with the same header.
+    `conditions` are the accepted values by the key of a query's column. Without `is_settled` the
+    rows await confirmation: there are none, nothing names their register, or the title or the
+    form's `note` has `unread` words.
 
     With a `name_column` the form names its rows, and each is matched to its record. Otherwise it
     had `spare_rows` empty ones. `merged` are the columns that their left neighbour covers. `listed`
@@ -44,6 +45,7 @@ class ListSettings(BaseModel):
     model_config = ConfigDict(frozen=True)
 
     header: str
+    like_tables_above: int = 0
     headings: tuple[tuple[str, ...], ...]
     register_slug: str
     links: tuple[str, ...]
@@ -84,9 +86,18 @@ class ListSettings(BaseModel):
         is_own = column == self.name_column or (column == 0 and self.side_label)
         return column in range(len(self.links)) and bool(self.headings[column]) and not is_own
 
+    def search_start(self, draft: Draft) -> int:
+        """Return the paragraph from which to seek the list's header, past the like tables above."""
+        if not self.like_tables_above:
+            return 0
+        # If one of them was deleted, the last header that remains is the list's.
+        headers = [*find_headers(draft, self.header)][: self.like_tables_above + 1]
+        return max(headers, default=0)
+
     def pages_in(self, draft: Draft, start: int = 0) -> list[ListPage]:
         """Return where each page of the list is, from paragraph `start` on; [] if deleted."""
         pages: list[ListPage] = []
+        start = max(start, self.search_start(draft))
         while len(pages) <= len(self.page_rows):
             header = find_header(draft, self.header, start)
             if header is None:
