@@ -7,7 +7,7 @@ from daibiao.office.importing.models import ImportJob
 from daibiao.office.importing.resolve.remark_facts import ROSTER_SLUG
 from daibiao.records.catalogue import BY_CODE
 
-# An activity is not new if one of these registers already brings its event.
+# These registers may hold the same event, and their figures count each other's rows.
 SHARING_EVENTS = frozenset({"activities", "trainings", "inspections"})
 
 
@@ -24,6 +24,6 @@ def files_to_preview(job: ImportJob, file: str) -> set[str]:
         return names
     own = {slug for name, slug in slugs if name == file}  # the year's figures count them all
     needed = {file, *files_with({ROSTER_SLUG, *own}), *filter(may_define_codes, names)}
-    if (file, "activities") in slugs:
+    if own & SHARING_EVENTS:
         needed |= files_with(SHARING_EVENTS)
     return needed
