@@ -10,6 +10,7 @@ from datetime import date, timedelta
 
 REFERENCE_DATE = date(2025, 11, 20)
 MID_YEAR = (7, 1)  # decides which calendar year holds most of a shifted year
+MIN_MONTHS_OF_A_FULL_YEAR = 10  # with fewer, the things to try show the year before
 _offset: ContextVar[timedelta] = ContextVar("moved", default=timedelta())
 
 

@@ -4,7 +4,7 @@ from datetime import date
 
 from daibiao.core.places.queries import period_of
 from daibiao.demo.builder import CLOSING, DemoBuilder
-from daibiao.demo.dates import demo_date, shifted_year
+from daibiao.demo.dates import MIN_MONTHS_OF_A_FULL_YEAR, demo_date, shifted_year
 from daibiao.lib.date_text import format_day
 from daibiao.lib.periods import Period
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
@@ -58,8 +58,9 @@ def generate_report(builder: DemoBuilder, written: int) -> None:
     )
     start_report(start=bulletin, by=builder.by)
     _fill_file(builder, year, "县人大乡镇工作统计表", build_county_workbook())
-    sample = sample_template.sample_file(builder.town.name, year)
-    _fill_file(builder, year, sample_template.NAME, sample)
+    full_year = year if period.last.month >= MIN_MONTHS_OF_A_FULL_YEAR else year - 1
+    sample = sample_template.sample_file(builder.town.name, full_year)
+    _fill_file(builder, full_year, sample_template.NAME, sample)
     speech = ReportStart(township=builder.town, year=year, period=period, form="presidium")
     start_report(start=speech, by=builder.by)
     briefing = ReportStart(township=builder.town, year=year, period=period, form="briefing")

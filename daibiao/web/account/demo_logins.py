@@ -14,6 +14,7 @@ from daibiao.core.people.models import User
 from daibiao.core.places.models import Door
 from daibiao.core.places.queries import DEMO_COUNTY
 from daibiao.demo.accounts import PASSWORD
+from daibiao.demo.dates import MIN_MONTHS_OF_A_FULL_YEAR
 from daibiao.demo.vocabulary import MAIN_TOWN_CODE
 from daibiao.ops import shared_demo
 from daibiao.papers.reports.filling import sample_template
@@ -39,7 +40,6 @@ ROLES_IN_ENGLISH = {
     "jianshe": "Government office",
     "gaomin": "County congress",
 }
-MIN_MONTHS_OF_A_FULL_YEAR = 10
 
 
 class Try(NamedTuple):
