@@ -25,7 +25,6 @@ from daibiao.papers.reports.filling.lists.settings import (
     ListSettings,
     column_of_link,
     load_lists,
-    rows_of_pages,
 )
 from daibiao.papers.reports.models import Edition, RecordNote, Report
 from daibiao.records.matters.models import Opinion, Suggestion
@@ -73,7 +72,7 @@ def _withhold_rows(
     draft: Draft, settings: ListSettings, scope: ReportScope, keys: Set[int]
 ) -> Draft:
     codes = {row_code(key - scope.key_origin) for key in keys}
-    rows = rows_of_pages(settings.pages_in(draft))
+    rows = settings.rows_under_header(draft)
     affected = [index for index in rows if code_of_row(draft.paragraphs[index]) in codes]
     if not affected or scope.town is None:
         return draft

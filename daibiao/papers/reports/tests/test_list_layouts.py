@@ -78,6 +78,19 @@ def test_words_that_became_confidential_are_withheld_on_every_page(town: Townshi
     assert shown.endswith(f"1\t路灯不亮\n群众意见登记表\n序号\t反映内容\n2\t{WITHHELD}")
 
 
+def test_they_are_withheld_in_a_list_whose_table_has_a_twin_above(town: Township) -> None:
+    opinion = Opinion.objects.create(
+        township=town, content="有人占地", received_on=date(2025, 3, 6)
+    )
+    report = start_form(town, build_form("群众意见登记表\n序号|反映内容\n1|", "docx"), 2025)
+    draft = draft_of_report(report)
+    title, header, _ = draft.paragraphs
+    draft = draft.spliced(0, 0, [title, header, join_cells([("1",), ("去年的事",)])])
+    opinion.secret, opinion.content = True, "一件保密事项"
+    opinion.save()
+    assert withhold_confidential(draft, report).text.endswith(f"1\t{WITHHELD}")
+
+
 @in_both_formats
 @pytest.mark.parametrize(
     ("sketch", "rows"),

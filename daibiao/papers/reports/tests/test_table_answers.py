@@ -78,6 +78,15 @@ def test_a_live_number_that_was_typed_over_is_live_again_once_corrected(town: To
     assert draft_of_report(report) == filled
 
 
+def test_under_a_caption_of_another_year_a_cell_is_offered_by_all_its_headings(
+    town: Township,
+) -> None:
+    table = "一、2024年人大代表构成情况\n代表层级\t男\t女\n镇人大代表\t__\t__"
+    firsts = [row.offers[0] for row in rows(paper(town, f"收到代表建议4件。\n{table}"))[:2]]
+    assert ["性别为男" in firsts[0].recorded, "性别为女" in firsts[1].recorded] == [True, True]
+    assert not any(offer.is_likely for offer in firsts)
+
+
 def test_a_typed_number_is_offered_to_the_next_paper_but_a_plans_is_not(town: Township) -> None:
     words = "新修水渠XX公里。\n二、明年的打算\n计划栽树XX棵。"
     first = paper(town, words)

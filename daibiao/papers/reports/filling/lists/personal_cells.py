@@ -10,7 +10,6 @@ from daibiao.core.registers.columns import Kind
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.mentions import names_in
 from daibiao.papers.reports.drafts.draft import Draft, piece_text
-from daibiao.papers.reports.drafts.list_rows import find_headers, rows_below
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.filling.lists.cells import ListCells
 from daibiao.papers.reports.filling.lists.columns import columns_of
@@ -44,9 +43,8 @@ def _hidden_columns(settings: ListSettings, reader: Reader) -> Iterator[tuple[in
 
 def _written(draft: Draft, settings: ListSettings, column: int) -> Iterator[str]:
     """Yield the column's cell texts in every table with the list's header; two may share one."""
-    for header in find_headers(draft, settings.header):
-        for row in rows_below(draft, header, has_total_above=settings.has_total_above):
-            yield from draft.paragraphs[row].text.split("\t")[column : column + 1]
+    for row in settings.rows_under_header(draft):
+        yield from draft.paragraphs[row].text.split("\t")[column : column + 1]
 
 
 def _recorded(report: Report, settings: ListSettings, column: int) -> Iterator[str]:

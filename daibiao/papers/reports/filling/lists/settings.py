@@ -1,6 +1,6 @@
 """The stored settings of a form's table of records: register, filters and column sources."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple, Self
 
 from pydantic import BaseModel, ConfigDict
@@ -106,6 +106,11 @@ class ListSettings(BaseModel):
             pages.append(ListPage(header, rows))
             start = rows.stop
         return pages
+
+    def rows_under_header(self, draft: Draft) -> Iterator[int]:
+        """Yield the rows of every table with the list's header, whether the list's own or not."""
+        for header in find_headers(draft, self.header):
+            yield from rows_below(draft, header, has_total_above=self.has_total_above)
 
     @property
     def open_columns(self) -> list[int]:

@@ -214,6 +214,10 @@ class _CellReading:
     why: str = ""
     likely: tuple[str, ...] = ()
 
+    def as_offers(self, why: str) -> _CellReading:
+        """Return the reading with its statistic only suggested, for that reason."""
+        return _CellReading(why=why, likely=(self.figure,) if self.figure else self.likely)
+
 
 _NO_TITLE = _TableTitle("", [])
 
@@ -262,13 +266,12 @@ def _cell_bindings(
     card_names = {start: entry.card_name for start, entry in all_cells.items()}
     for rows in tables_in(text):
         selection = _selection_at(text, rows[0][-1].start, paragraphs, town)
-        is_whole = not (selection.doubt or selection.names)
         title = _TableTitle(caption_of(text, rows), _table_subject(text, rows))
         text_above, read = lines_above_table(text, rows), dict[int, _CellReading]()
         numbers = [
             pair for pair in _labelled(rows, blanks, names) if taken.isdisjoint(pair[0].places)
         ]
-        for cell, labels in numbers if is_whole else ():
+        for cell, labels in () if selection.names else numbers:
             untimed, time = split_time(labels, frame)
             read_labels = [time_words.get(label, in_yuan(label)) for label in untimed]
             read_labels += [unit_heading(measured[cell.start])] if cell.start in measured else []
@@ -280,9 +283,8 @@ def _cell_bindings(
                 else _NOT_OF_THE_PERIOD
             )
             readings = _under_name(card_names.get(cell.start), read_labels, town)
-            read[cell.start] = (
-                _CellReading(why=why) if why else _read_headings(readings, about, time, town)
-            )
+            own = _CellReading(why=why) if why else _read_headings(readings, about, time, town)
+            read[cell.start] = own.as_offers(_NOT_OF_THE_YEAR) if selection.doubt else own
         figures = _with_totals(rows, {start: result.figure for start, result in read.items()})
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
@@ -345,7 +347,8 @@ def _with_first_offers(
     offers = [link_to(code) for code, left in narrowed if not left]
     if not offers or binding.figure:
         return binding
-    return replace(binding, offers=tuple(dict.fromkeys((*offers, *binding.offers))), is_likely=True)
+    ranked = tuple(dict.fromkeys((*offers, *binding.offers)))
+    return replace(binding, offers=ranked, is_likely=not binding.selection.doubt)
 
 
 def _lacks_earlier_matters(code: str, frame: CountedYears) -> bool:
