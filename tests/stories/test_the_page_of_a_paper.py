@@ -159,6 +159,14 @@ def test_blanks_are_settled_by_mouse_and_nothing_typed_is_lost(desk: Desk, town:
     assert desk.complaints == []
 
 
+@pytest.mark.usefixtures("town")
+def test_a_phone_scrolls_a_wide_table_to_the_blank_that_is_asked(desk: Desk) -> None:
+    desk.page.set_viewport_size(PHONE)
+    headings = "\t".join(f"{place}苗圃" for place in "甲乙丙丁戊己庚辛壬癸子丑")
+    open_pasted(desk, f"苗木统计表\n品种\t{headings}\n油松\t" + "无\t" * 11 + "XX")
+    expect(sheet(desk).locator("td .in-focus")).to_be_in_viewport(ratio=1)
+
+
 def test_a_place_is_settled_on_a_phone_and_the_chairperson_agrees(
     desk: Desk, town: Township
 ) -> None:

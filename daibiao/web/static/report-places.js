@@ -250,6 +250,9 @@
 
     /* Scroll no further than it takes to show both the place and its card. */
     reveal(mayJump) {
+      /* On a phone a wide table scrolls sideways. */
+      const cell = isPhone() && this.editor.view.dom.querySelector("td:has(.in-focus)");
+      if (cell) cell.scrollIntoView({ block: "nearest", inline: "nearest" });
       const box = this.editor.boxOf(this.current),
         page = this.element.parentElement;
       if (!box) return;
