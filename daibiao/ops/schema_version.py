@@ -51,7 +51,9 @@ def _migrations_on_disk() -> Iterator[MigrationKey]:
         folder = find_spec(f"{app.name}.migrations")
         if folder and folder.submodule_search_locations:
             files = iter_modules(folder.submodule_search_locations)
-            yield from ((app.label, name) for _, name, is_package in files if not is_package)
+            names = (name for _, name, is_package in files if not is_package)
+            # Django's loader skips these too; migrations keep their shared helpers in them.
+            yield from ((app.label, name) for name in names if not name.startswith(("_", "~")))
 
 
 def classify_version(applied: Collection[MigrationKey], loader: MigrationLoader) -> SchemaVersion:
