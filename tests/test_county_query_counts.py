@@ -18,7 +18,8 @@ from daibiao.office.importing.models import ImportBatch
 from daibiao.papers.reports.facts.material import save_note
 from daibiao.papers.reports.facts.scope import ReportScope
 from daibiao.papers.reports.facts.store import MAX_CANDIDATES, ReportFacts
-from daibiao.papers.reports.models import RecordNote
+from daibiao.papers.reports.following import follow_records
+from daibiao.papers.reports.models import RecordNote, Report
 from tests.permissions.county import a_matter_above, a_taken_file
 from tests.support.builders import (
     OPERATOR,
@@ -93,8 +94,11 @@ def test_every_county_page_takes_as_many_queries_with_more_towns() -> None:
     client.get("/county/", {"year": 2025})
     count_after_a_write(client, town, addresses)  # what is loaded once for each process
     with_few = count_after_a_write(client, town, addresses)
-    add_towns(range(2, 6))
-    client.get(report)  # the draft follows the new towns' records once
+    add_towns(range(2, 4))
+    rewriting = count_after_a_write(client, town, [report, report])
+    add_towns(range(4, 6))
+    assert count_after_a_write(client, town, [report, report]) == rewriting
+    follow_records(Report.objects.latest("pk"))  # a GET shows the new figures, and stores nothing
     assert count_after_a_write(client, town, addresses) == with_few
     assert {a: n for a, n in with_few.items() if n > BUDGET.get(a, n)} == {}
 
