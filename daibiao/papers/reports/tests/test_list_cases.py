@@ -200,14 +200,25 @@ def test_a_list_of_another_period_than_its_form_is_only_offered(
 
 
 def test_a_list_leaves_a_finished_table_with_its_header_alone(scope: ReportScope) -> None:
-    finished = "姓名|提出建议件数/周林|17/郑兰|18"
-    form = Form(scope, f"履职表/{finished}/二、续报/姓名|提出建议件数/周林|_/郑兰|_")
+    finished = "姓名|性别|提出建议件数/周林|男|17/郑兰|女|18"
+    form = Form(scope, f"履职表/{finished}/二、续报/姓名|性别|提出建议件数/周林|_|_/郑兰|_|_")
     above, _, own = rows_of(form.draft, 1).partition("/二、续报/")
     assert above == finished
     assert "_" not in own
     assert form.first.rows == [6, 7]
     (page,) = form.lists[0].pages_in(form.draft.spliced(1, 4, []))
     assert [*page.rows] == [3, 4]
+    assert form.lists[0].pages_in(form.draft.spliced(5, 8, [])) == []
+
+
+@pytest.mark.parametrize("sketch", [ROSTER, TYPED])
+def test_a_list_leaves_a_table_alone_that_was_pasted_above_it(
+    scope: ReportScope, sketch: str
+) -> None:
+    form = Form(scope, sketch)
+    title, header, *_ = form.draft.paragraphs
+    pasted = form.draft.spliced(0, 0, [title, header, join_cells([("1",), ("去年的",)])])
+    assert [page.header for page in form.lists[0].pages_in(pasted)] == [4]
 
 
 def test_the_rest_of_a_form_keeps_its_offsets_and_pictures(scope: ReportScope) -> None:

@@ -109,6 +109,7 @@ def read_lists(document: Document, scope: ReportScope, by: Author) -> FormLists:
             headers = [at for at in find_headers(draft, shape.header) if at < first_row]
             settings = settings.changed(
                 merged=tuple(at for at, side in sides if side == "left"),
+                header_origin=draft.paragraphs[headers[-1]].origin if headers else None,
                 like_tables_above=len(headers[:-1]),
             )
             found.append(FoundList(shape, settings, [own_rows]))

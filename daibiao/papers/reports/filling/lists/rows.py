@@ -78,7 +78,7 @@ def with_own_rows(draft: Draft, found: Sequence[FoundList]) -> Draft:
     """Return the draft with the form's preprinted rows and totals put back under each header."""
     start = 0
     for found_list in found:
-        start = max(start, found_list.settings.search_start(draft))
+        start = max(start, found_list.settings.header_index(draft) or 0)
         for own_rows in found_list.own_rows:
             if (header := find_header(draft, found_list.settings.header, start)) is not None:
                 start = header + 1

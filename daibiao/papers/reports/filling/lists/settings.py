@@ -1,12 +1,19 @@
 """The stored settings of a form's table of records: register, filters and column sources."""
 
 from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import Any, NamedTuple, Self
 
 from pydantic import BaseModel, ConfigDict
 
 from daibiao.papers.reports.drafts.draft import Draft
-from daibiao.papers.reports.drafts.list_rows import find_header, find_headers, rows_below
+from daibiao.papers.reports.drafts.list_rows import (
+    code_of_row,
+    find_header,
+    find_headers,
+    rows_below,
+)
+from daibiao.text.documents.parsed_document import Origin
 
 # A column's link is one of these, or one of the prefixes with a column's name or a figure's code.
 OPEN, SERIAL, TOWN, NOTHING, BY_HAND = "", "serial", "town", "nothing", "hand"
@@ -29,7 +36,8 @@ class ListSettings(BaseModel):
     """How one list of a form is filled: its register, filters, order and column sources.
 
     `links` has a source for each of the `headings`; a person picked those of the `chosen` columns.
-    `header` finds the list in its paper, after `like_tables_above` with the same header.
+    The list is found by its `header_origin` in the uploaded file; in a text without origins, by
+    its `header`, after `like_tables_above` with the same one.
     `conditions` are the accepted values by the key of a query's column. Without `is_settled` the
     rows await confirmation: there are none, nothing names their register, or the title or the
     form's `note` has `unread` words.
@@ -45,6 +53,7 @@ class ListSettings(BaseModel):
     model_config = ConfigDict(frozen=True)
 
     header: str
+    header_origin: Origin | None = None
     like_tables_above: int = 0
     headings: tuple[tuple[str, ...], ...]
     register_slug: str
@@ -86,31 +95,45 @@ class ListSettings(BaseModel):
         is_own = column == self.name_column or (column == 0 and self.side_label)
         return column in range(len(self.links)) and bool(self.headings[column]) and not is_own
 
-    def search_start(self, draft: Draft) -> int:
-        """Return the paragraph from which to seek the list's header, past the like tables above."""
-        if not self.like_tables_above:
-            return 0
-        # If one of them was deleted, the last header that remains is the list's.
-        headers = [*find_headers(draft, self.header)][: self.like_tables_above + 1]
-        return max(headers, default=0)
+    def header_index(self, draft: Draft) -> int | None:
+        """Return the paragraph index of the list's first header; None if the list is gone.
+
+        A like table may have been pasted or deleted above it, so its own records count first.
+        """
+        origins = [paragraph.origin for paragraph in draft.paragraphs]
+        if self.header_origin and self.header_origin in origins:
+            return origins.index(self.header_origin)
+        headers = [*find_headers(draft, self.header)]
+        if self.header_origin and not self.page_rows:  # those of other origins are other tables
+            headers = [at for at in headers if origins[at] is None]
+        expected = headers[self.like_tables_above : self.like_tables_above + 1]
+        own = (at for at in (*expected, *headers) if self._has_own_records(draft, at))
+        return next(chain(own, expected), None)
+
+    def _has_own_records(self, draft: Draft, header: int) -> bool:
+        rows = rows_below(draft, header, has_total_above=self.has_total_above)
+        codes = (code_of_row(draft.paragraphs[index]) for index in rows)
+        if self.name_column is None:
+            return not {*self.listed}.isdisjoint(codes)
+        return bool(self.digest) and any(codes)
 
     def pages_in(self, draft: Draft, start: int = 0) -> list[ListPage]:
         """Return where each page of the list is, from paragraph `start` on; [] if deleted."""
         pages: list[ListPage] = []
-        start = max(start, self.search_start(draft))
-        while len(pages) <= len(self.page_rows):
+        header = self.header_index(draft)
+        if header is not None and header < start:
             header = find_header(draft, self.header, start)
-            if header is None:
-                break
+        while header is not None and len(pages) <= len(self.page_rows):
             rows = rows_below(draft, header, has_total_above=self.has_total_above)
             pages.append(ListPage(header, rows))
-            start = rows.stop
+            header = find_header(draft, self.header, rows.stop)
         return pages
 
     def rows_under_header(self, draft: Draft) -> Iterator[int]:
         """Yield the rows of every table with the list's header, whether the list's own or not."""
-        for header in find_headers(draft, self.header):
-            yield from rows_below(draft, header, has_total_above=self.has_total_above)
+        for header in {self.header_index(draft), *find_headers(draft, self.header)}:
+            if header is not None:
+                yield from rows_below(draft, header, has_total_above=self.has_total_above)
 
     @property
     def open_columns(self) -> list[int]:
