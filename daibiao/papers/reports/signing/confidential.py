@@ -3,7 +3,7 @@
 An edition keeps its bytes. Only the copy that somebody reads is changed.
 """
 
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 
 from django.db.models import Q
@@ -46,17 +46,15 @@ def withhold_confidential(draft: Draft, report: Report) -> Draft:
 
     A row that was written from the clerk's summary stays as it is.
     """
-    lists = [
-        stored
-        for stored in load_lists(report.lists)
-        if stored.register_slug in {OPINIONS, SUGGESTIONS}
-    ]
+    all_lists = load_lists(report.lists)
+    lists = [stored for stored in all_lists if stored.register_slug in {OPINIONS, SUGGESTIONS}]
     if not (lists or any(placed.chip.cites_record for placed in draft.chips)):
         return draft
     scope = ReportScope.of_report(report)
     confidential = _confidential_keys(scope)
     for settings in lists:
-        draft = _withhold_rows(draft, settings, scope, confidential[settings.register_slug])
+        rows = _possible_rows(draft, settings, all_lists)
+        draft = _withhold_rows(draft, rows, settings, scope, confidential[settings.register_slug])
     return _withhold_quotations(draft, scope, confidential)
 
 
@@ -68,11 +66,19 @@ def _confidential_keys(scope: ReportScope) -> KeysByRegister:
     return {OPINIONS: keys, SUGGESTIONS: {*derived.values_list("pk", flat=True)} if keys else set()}
 
 
+def _possible_rows(draft: Draft, settings: ListSettings, lists: Sequence[ListSettings]) -> set[int]:
+    """Return the paragraphs that may be a list's rows: all but those that are another list's.
+
+    Its header may have been rewritten, so that its rows cannot be found by that.
+    """
+    others = {index for other in lists for index in other.rows_under_header(draft)}
+    return {*range(len(draft.paragraphs))} - others | {*settings.rows_under_header(draft)}
+
+
 def _withhold_rows(
-    draft: Draft, settings: ListSettings, scope: ReportScope, keys: Set[int]
+    draft: Draft, rows: Set[int], settings: ListSettings, scope: ReportScope, keys: Set[int]
 ) -> Draft:
     codes = {row_code(key - scope.key_origin) for key in keys}
-    rows = settings.rows_under_header(draft)
     affected = [index for index in rows if code_of_row(draft.paragraphs[index]) in codes]
     if not affected or scope.town is None:
         return draft

@@ -1,6 +1,7 @@
 """Lists as counties draw them: over pages, under a total, beside a label, and with formulas."""
 
 import io
+from dataclasses import replace
 from datetime import date
 
 import docx
@@ -14,6 +15,7 @@ from daibiao.papers.reports.actions import save_text
 from daibiao.papers.reports.drafts.list_rows import join_cells, split_cells
 from daibiao.papers.reports.export.formula_cells import formula_cells
 from daibiao.papers.reports.filling.lists.choices import change_list, confirm_rows
+from daibiao.papers.reports.filling.lists.settings import load_lists
 from daibiao.papers.reports.following import follow_records
 from daibiao.papers.reports.models import Report
 from daibiao.papers.reports.queries import draft_of_report
@@ -67,6 +69,26 @@ def test_a_typed_cell_follows_its_record_to_the_next_page(town: Township) -> Non
     assert rows[1:5] == ["1|植树|", "2|修路|", "序号|案由|意见", "3|清渠|已面商"]
 
 
+@in_both_formats
+def test_a_list_follows_its_records_under_a_rewritten_header(town: Township, ending: str) -> None:
+    report = start_form(town, build_form(f"{TITLE}\n序号|案由\n1|", ending), 2025)
+    draft = draft_of_report(report)
+    header = replace(draft.paragraphs[1], pieces=("编\t提的什么事",))
+    draft = draft.spliced(1, 2, [header])
+    save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
+    lead = Person.objects.get(name="周林")
+    Suggestion.objects.create(township=town, lead=lead, title="植树", received_on=date(2025, 1, 6))
+    assert lines_of(report, ending)[:3] == ["编|提的什么事", "1|植树", "2|修路"]
+
+
+def test_a_deleted_list_does_not_take_over_the_like_table_below(town: Township) -> None:
+    sketch = f"{TITLE}\n序号|案由\n1|\n2025年重点建议汇总表\n序号|案由\n1|"
+    report = start_form(town, build_form(sketch, "docx"), 2025)
+    draft, (first, second) = draft_of_report(report), load_lists(report.lists)
+    shorter = draft.spliced(0, first.pages_in(draft)[0].rows.stop, [])
+    assert (first.header_index(shorter), second.header_index(shorter)) == (None, 1)
+
+
 def test_words_that_became_confidential_are_withheld_on_every_page(town: Township) -> None:
     for day, words in ((5, "路灯不亮"), (6, "有人占地")):
         last = Opinion.objects.create(township=town, content=words, received_on=date(2025, 3, day))
@@ -89,6 +111,21 @@ def test_they_are_withheld_in_a_list_whose_table_has_a_twin_above(town: Township
     opinion.secret, opinion.content = True, "一件保密事项"
     opinion.save()
     assert withhold_confidential(draft, report).text.endswith(f"1\t{WITHHELD}")
+
+
+def test_they_are_withheld_under_a_rewritten_header_and_in_no_other_list(town: Township) -> None:
+    key = Suggestion.objects.get(title="修路").pk
+    opinion = Opinion.objects.create(
+        pk=key, township=town, content="有人占地", received_on=date(2025, 3, 6)
+    )
+    sketch = f"群众意见登记表\n序号|反映内容\n1|\n{TITLE}\n序号|案由\n1|"
+    report = start_form(town, build_form(sketch, "docx"), 2025)
+    draft = draft_of_report(report).spliced(1, 2, [join_cells([("编",), ("乡亲们说了些什么",)])])
+    opinion.secret, opinion.content = True, "一件保密事项"
+    opinion.save()
+    shown = withhold_confidential(draft, report).text
+    assert shown == draft.text.replace("有人占地", WITHHELD)
+    assert WITHHELD in shown
 
 
 @in_both_formats
